@@ -10,7 +10,7 @@ import { endpointsOf } from '../../src/read-cluster/endpoints.ts';
 import { refersTo } from '../../src/app/state/navigation/highlight.ts';
 
 import type { Drawing, Rect, Room, Style } from '../../src/app/views/drawing/model.ts';
-import { drawBadge, drawNodeHeader, drawPod, NODE_HEADER_HEIGHT } from '../../src/app/views/drawing/parts.ts';
+import { drawBadge, drawNodeHeader, drawPod, HEADER_HEIGHT } from '../../src/app/views/drawing/parts.ts';
 import { Sheet } from '../../src/app/views/drawing/sheet.ts';
 import type { Scene } from './scene.ts';
 
@@ -109,7 +109,7 @@ function drawNodeCard(sheet: Sheet, scene: Scene, name: string, rect: Rect): voi
   sheet.shape('box', rect, { fill: isOff ? 'well' : 'card', radius: 7, ...edge });
   drawNodeHeader(sheet, world, name, rect);
   const [x, width] = [rect.x + GAP, rect.width - 2 * GAP];
-  let y = rect.y + NODE_HEADER_HEIGHT + GAP;
+  let y = rect.y + HEADER_HEIGHT + GAP;
   if (!isOff && rect.height >= 104) {
     const half = { y, width: (width - GAP) / 2, height: DAEMON_HEIGHT };
     const runtime = world.get('machines', name)!.runtime ?? 'containerd';

@@ -75,7 +75,7 @@ function element(item: Item, colors: Colors): ReactNode {
     case 'shape':
       return shape(item, colors);
     case 'line':
-      return line(item, colors);
+      return !item.isHalo && line(item, colors);
     case 'text':
       return (
         <text

@@ -1,3 +1,4 @@
+import fc from 'fast-check';
 import { expect, onTestFinished, test } from 'vitest';
 import { changeLanguage } from '../../src/app/i18n/index.ts';
 import { callsFigure } from '../../src/app/views/app/calls/figure.ts';
@@ -7,7 +8,8 @@ import { appFigure } from '../../src/app/views/app/figure.ts';
 import { defaultMode } from '../../src/app/views/app/mode.ts';
 import { appViewTexts } from '../../src/app/views/app/text/index.ts';
 import { drawAll, fit } from '../../src/app/views/drawing/fit.ts';
-import type { Drawing } from '../../src/app/views/drawing/model.ts';
+import type { Drawing, Point, Rect } from '../../src/app/views/drawing/model.ts';
+import { pointsAlong } from '../../src/app/views/drawing/outlines.ts';
 import { snapshotOf } from '../../src/app/views/drawing/snapshot.ts';
 import { workers } from '../../src/protocol/scenarios/topology.ts';
 import { defectsOf, fitEverywhere, itemsOf, rooms, textsOf } from '../harness/drawing.ts';
@@ -21,7 +23,7 @@ const laptop = { ...rooms.laptopWithTerminal, height: 540 };
 
 const manifestOf = (name: string): string => `---
 apiVersion: apps/v1
-kind: Deployment
+kind: ${name.endsWith('-agent') ? 'DaemonSet' : 'Deployment'}
 metadata: {name: ${name}}
 spec:
   selector: {matchLabels: {app: ${name}}}
@@ -49,7 +51,8 @@ async function startApp(calls: Readonly<Record<string, readonly string[]>>) {
   const selected: string[] = [];
   const facts = () => appFacts(snapshotOf(store))!;
   const graph = () => callGraph(snapshotOf(store), facts())!;
-  const figure = () => callsFigure(graph(), store.world, { scale: () => {}, select: (key) => selected.push(key) });
+  const actions = { scale: () => {}, select: (key: string) => selected.push(key) };
+  const figure = (focus = {}) => callsFigure(graph(), store.world, actions, focus);
   const causes = () => graph().causes.map((key) => key.replaceAll('deployments/default/', ''));
   return { ...cluster, behave, facts, graph, figure, causes, selected, draw: () => fitEverywhere(figure(), laptop) };
 }
@@ -59,6 +62,10 @@ const TIERS = { web: ['api'], api: ['cache', 'db'], report: [] };
 const thingsOf = (drawing: Drawing, start: string) =>
   itemsOf(drawing, 'thing').filter(({ name }) => name.startsWith(start));
 const placesOf = (drawing: Drawing) => thingsOf(drawing, 'Deployment').map(({ name, x, y }) => [name, x, y]);
+const selecting = (name: string) => ({
+  selected: `deployments/default/${name}`,
+  highlighted: `deployments/default/${name}`,
+});
 const deny = (app: string, rules: string): string =>
   `---\n{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: deny}, spec: {podSelector: {matchLabels: {app: ${app}}}, ${rules}}}`;
 
@@ -107,7 +114,7 @@ test('a guess is dashed, names its source, selects a pod of its caller, and can 
   await app.behave('api', { calls: [{ address: 'db:80', guessedFrom: 'DATABASE_URL' }] });
   await app.wait(6);
   expect(itemsOf(app.draw(), 'line').filter(({ dashed }) => dashed)).toHaveLength(1);
-  expect(textsOf(app.draw())).toContain('Dashed: guessed from DATABASE_URL. Select one to change it.');
+  expect(textsOf(app.draw()).join()).toContain('Dashed: guessed from settings such as DATABASE_URL.');
   const [edge] = thingsOf(app.draw(), 'Calls from api');
   expect(edge!.description).toContain('Guessed from DATABASE_URL');
   edge!.onPress!({} as never);
@@ -150,7 +157,9 @@ test('twelve services with twenty calls are readable at 1280×720', async () => 
   expect([defectsOf(drawing, laptop), drawing.omitted]).toEqual([[], {}]);
   expect(thingsOf(drawing, 'Deployment')).toHaveLength(12);
   expect(textsOf(drawing).filter((text) => text.includes('…'))).toEqual([]);
-  expect(textsOf(drawing).filter((text) => text.endsWith(' ms'))).toHaveLength(21);
+  const latencies = (one: Drawing) => textsOf(one).filter((text) => text.endsWith(' ms'));
+  expect(latencies(drawing)).toEqual([]);
+  expect(latencies(fit(app.figure(selecting('checkout')), laptop))).toHaveLength(7);
   for (const { points } of itemsOf(drawing, 'line')) expect(points[0]!.x).toBeLessThan(points.at(-1)!.x);
   expect(fit(app.figure(), rooms.laptopWithTerminal).omitted).toEqual({});
 });
@@ -180,4 +189,102 @@ test("a request that gave up in a queue is a timeout, as in the users' row, and 
   await wait(20);
   const failing = graph().edges.filter(({ to, status }) => to.endsWith('/api') && status === 503);
   expect(failing.map(({ outcome }) => outcome)).toEqual(['timeout', 'timeout']);
+});
+
+/** 30 workloads. Most read their flags from one service, and a DaemonSet collects their telemetry. */
+const STORE = {
+  'edge-proxy': ['storefront', 'image-resizer', 'dashboards', 'help-center', 'feature-flags'],
+  storefront: ['basket', 'checkout', 'catalog', 'search', 'reviews', 'recommendations', 'accounts', 'feature-flags'],
+  checkout: ['basket', 'catalog', 'payments', 'shipping', 'notifications', 'order-queue', 'feature-flags'],
+  basket: ['basket-cache', 'feature-flags'],
+  catalog: ['catalog-database', 'feature-flags'],
+  search: ['search-index', 'feature-flags', 'telemetry-agent'],
+  recommendations: ['catalog', 'feature-flags'],
+  accounts: ['accounts-database', 'feature-flags', 'telemetry-agent'],
+  payments: ['fraud-detection', 'feature-flags'],
+  shipping: ['shipping-quotes', 'feature-flags'],
+  notifications: ['mail-relay'],
+  bookkeeping: ['order-queue'],
+  warehouse: ['order-queue'],
+  'load-generator': ['edge-proxy'],
+  'telemetry-agent': ['traces', 'metrics'],
+};
+const isOnEdgeOf = (box: Rect, { x, y }: Point): boolean =>
+  x >= box.x - 1 && x <= box.x + box.width + 1 && y >= box.y - 1 && y <= box.y + box.height + 1;
+const cardsOf = (drawing: Drawing) => [...thingsOf(drawing, 'Deployment'), ...thingsOf(drawing, 'DaemonSet')];
+const arrowsOf = (drawing: Drawing) => itemsOf(drawing, 'line').filter(({ arrow }) => arrow);
+
+/** The drawn calls as "caller callee", found by where each arrow starts and ends. */
+function callsIn(drawing: Drawing, stroke?: string): string[] {
+  const nameAt = (point: Point) =>
+    cardsOf(drawing)
+      .find((card) => isOnEdgeOf(card, point))
+      ?.name.split(' ')[1] ?? 'users';
+  return arrowsOf(drawing)
+    .filter((line) => !stroke || line.stroke === stroke)
+    .map(({ points }) => `${nameAt(points[0]!)} ${nameAt(points.at(-1)!)}`);
+}
+
+const cardsUnderLines = (drawing: Drawing): string[] =>
+  cardsOf(drawing).flatMap(({ name, x, y, width, height }) => {
+    const inner = { x: x + 3, y: y + 3, width: width - 6, height: height - 6 };
+    return arrowsOf(drawing).some((line) => pointsAlong(line).some((point) => isOnEdgeOf(inner, point))) ? name : [];
+  });
+
+test('thirty workloads keep their names, and a shared one has lines only if it is highlighted or fails', async () => {
+  const app = await startApp(STORE);
+  const all = Object.entries(STORE).flatMap(([from, callees]) => callees.map((to) => `${from} ${to}`));
+  const toFlags = all.filter((call) => call.endsWith(' feature-flags'));
+  const drawing = fit(app.figure(), laptop);
+  expect([defectsOf(drawing, laptop), drawing.omitted, cardsOf(drawing).length]).toEqual([[], {}, 30]);
+  expect(textsOf(drawing)).toEqual(expect.arrayContaining(all.flatMap((call) => call.split(' '))));
+  expect(callsIn(drawing)).toEqual(expect.arrayContaining(['edge-proxy storefront', 'storefront checkout']));
+  expect(callsIn(drawing).filter((call) => / (feature-flags|telemetry-agent)$/.test(call))).toEqual([]);
+  expect(drawing.sentences.join(' ')).toContain('Calls from basket to feature-flags');
+  for (const name of ['feature-flags', 'checkout', 'basket']) {
+    const highlighted = fit(app.figure(selecting(name)), laptop);
+    const own = all.filter((call) => call.split(' ').includes(name));
+    expect(callsIn(highlighted, 'accent').sort()).toEqual(own.sort());
+    expect(placesOf(highlighted)).toEqual(placesOf(drawing));
+    expect([defectsOf(highlighted, laptop), cardsUnderLines(highlighted)]).toEqual([[], []]);
+  }
+  await app.kubectl('scale deployment feature-flags --replicas=0');
+  await app.wait(20);
+  expect(app.causes()).toEqual(['feature-flags']);
+  expect(callsIn(fit(app.figure(), laptop), 'bad').some((call) => toFlags.includes(call))).toBe(true);
+});
+
+test("a pod that only waits for its init container isn't the cause", async () => {
+  const app = await startApp(TIERS);
+  const waiter = "{name: wait, image: busybox, command: [sh, -c, 'until nc -z db 80; do sleep 2; done']}";
+  await app.kubectl('scale deployment db --replicas=0');
+  await app.kubectl('delete deployment api');
+  await app.apply(manifestOf('api').replace('containers:', `initContainers: [${waiter}], containers:`));
+  await app.wait(60);
+  expect(textsOf(app.draw()).join(' ')).toContain('Init:0/1');
+  expect(app.causes()).not.toContain('api');
+});
+
+test('in any graph, each line joins its two cards and passes behind none', async () => {
+  const app = await startApp(STORE);
+  const { cards, edges } = app.graph();
+  const rows = cards.filter(({ type }) => type === 'row');
+  const places = fc.nat(rows.length - 1);
+  const calls = fc.uniqueArray(fc.tuple(places, places), { minLength: 1, maxLength: 40, selector: String });
+  fc.assert(
+    fc.property(calls, fc.constantFrom(laptop, rooms.desktop, rooms.phone), (pairs, room) => {
+      const linked = pairs.filter(([from, to]) => from !== to).map((pair) => pair.map((at) => rows[at]!));
+      const links = linked.map(([from, to]) => ({ ...edges.at(-1)!, from: from!.key, to: to!.key }));
+      const figure = callsFigure(
+        { cards, edges: links, causes: [] },
+        app.store.world,
+        {},
+        { highlighted: rows[0]!.key },
+      );
+      const drawing = drawAll(figure, room);
+      expect([defectsOf(drawing), cardsUnderLines(drawing)]).toEqual([[], []]);
+      expect(linked.map(([from, to]) => `${from!.name} ${to!.name}`)).toEqual(expect.arrayContaining(callsIn(drawing)));
+    }),
+    { seed: 1, numRuns: 40 },
+  );
 });

@@ -1,8 +1,9 @@
-import { useMemo, useState } from 'react';
+import { useMemo, useState, type SyntheticEvent } from 'react';
 import { useStore } from 'zustand';
 import { useLanguage, useTexts } from '../../i18n/index.ts';
 import { editBehavior } from '../../kit/stand-ins/edit-behavior.ts';
 import { kubectl, strikeAll } from '../../kit/gestures/actions.ts';
+import { targetAt } from '../../kit/gestures/targets.ts';
 import { runScale } from '../../kit/changes/scale.ts';
 import { replicasIn } from '../../../read-cluster/zone-replicas.ts';
 import { namespaceFlag, type Store, useAppStore, useLocked } from '../../state/index.ts';
@@ -12,7 +13,7 @@ import { FittedPicture } from '../drawing/FittedPicture.tsx';
 import { useSnapshot } from '../drawing/snapshot.ts';
 import { callsFigure } from './calls/figure.ts';
 import { callGraph } from './calls/graph.ts';
-import type { CallGraph } from './calls/model.ts';
+import { rowOf, type CallGraph } from './calls/model.ts';
 import type { AppActions } from './context.ts';
 import { permissionsFigure } from './draw-permissions.ts';
 import { appFacts } from './facts.ts';
@@ -86,6 +87,18 @@ function ModeSwitch({ modes, mode, isByNode, onChange }: ModeSwitchProps) {
   );
 }
 
+/** The keys of the cards that are selected and highlighted. A pod stands for its workload. */
+function useFocus(graph: CallGraph | undefined) {
+  const [pointed, setPointed] = useState<string>();
+  const chosen = useStore(useAppStore().selection, ({ selected }) => selected?.key);
+  const cardOf = (key: string | undefined): string | undefined =>
+    graph?.cards.find((card) => card.key === key || rowOf(card)?.pods.some((pod) => pod.key === key))?.key;
+  const point = ({ target }: SyntheticEvent): void => setPointed(targetAt(target)?.target.key);
+  const leave = (): void => setPointed(undefined);
+  const handlers = graph && { onPointerOver: point, onFocus: point, onPointerLeave: leave, onBlur: leave };
+  return { selected: cardOf(chosen), highlighted: cardOf(pointed) ?? cardOf(chosen), handlers };
+}
+
 /** What the user's application is made of, and what is affected. */
 export function AppView({ room }: ViewProps) {
   const { t } = useTexts('appView');
@@ -103,6 +116,7 @@ export function AppView({ room }: ViewProps) {
   const usual =
     shownUsers(snapshot).length > 0 ? 'permissions' : graph ? defaultMode(snapshot, facts!, activity) : 'zones';
   const mode = chosen?.topic === topic && modes.includes(chosen.mode) ? chosen.mode : usual;
+  const { selected, highlighted, handlers } = useFocus(mode === 'calls' ? graph : undefined);
   // Most snapshots change nothing that is drawn, and then the picture isn't laid out or rendered again.
   const json = useMemo(() => {
     if (facts && mode === 'permissions') return JSON.stringify(permissionsOf(snapshot, facts));
@@ -117,9 +131,12 @@ export function AppView({ room }: ViewProps) {
       select: editBehavior,
       ...(!isLocked && { switchPower: ({ id }) => switchZone(store, id) }),
     };
-    const drawn = 'edges' in data ? callsFigure(data, store.world, actions) : appFigure(data, store.world, actions);
+    const drawn =
+      'edges' in data
+        ? callsFigure(data, store.world, actions, { selected, highlighted })
+        : appFigure(data, store.world, actions);
     return { ...drawn, language };
-  }, [json, store, scale, isLocked, language]);
+  }, [json, store, scale, isLocked, language, selected, highlighted]);
   if (!figure)
     return (
       <EmptyNamespace text={t('empty')}>
@@ -141,7 +158,9 @@ export function AppView({ room }: ViewProps) {
         )}
         {!isLocked && <ZoneMenu />}
       </Controls>
-      <FittedPicture key={mode} figure={figure} room={room} />
+      <div {...handlers}>
+        <FittedPicture key={mode} figure={figure} room={room} />
+      </div>
     </>
   );
 }

@@ -113,6 +113,7 @@ function Thing({ item, origin }: Placed<ThingItem>) {
     'aria-label': name,
     'aria-description': description,
     'data-part': item.part,
+    'data-no-tooltip': item.hasTooltip === false || undefined,
     children: <Items items={item.children} origin={item} isInButton={onPress !== undefined} />,
   };
   if (onPress) return <button type="button" aria-pressed={isPressed} onClick={onPress} {...shared} />;

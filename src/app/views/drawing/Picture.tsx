@@ -30,7 +30,7 @@ export function Picture({ drawing }: { readonly drawing: Drawing }) {
         onKeyDown={({ key }) => key === 'Escape' && forget()}
       >
         <Items items={drawing.items} origin={CORNER} />
-        {explained?.isConnected && <Tip of={explained} drawing={drawing} />}
+        {explained?.isConnected && !explained.dataset['noTooltip'] && <Tip of={explained} drawing={drawing} />}
       </div>
       <ul className="picture-text visually-hidden">{sentences}</ul>
     </>

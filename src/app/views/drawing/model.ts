@@ -69,6 +69,8 @@ export interface ShapeItem extends Rect, Style {
 export interface LineStyle extends Style {
   /** Joins the points with S-curves that leave and arrive along this axis. */
   readonly curve?: 'x' | 'y';
+  /** Rounds its corners, so that a branch looks different from a crossing. */
+  readonly isRounded?: boolean;
   readonly arrow?: boolean;
   /** Moves its dashes toward its end while the clock runs. */
   readonly flows?: boolean;
@@ -107,6 +109,8 @@ export interface Thing extends Rect {
   /** What a lesson's choice calls it, if it's neither an object nor a component. */
   readonly part?: StagePart;
   readonly onPress?: (event: { readonly currentTarget: Element }) => void;
+  /** False if the drawing itself shows the description while the thing has the pointer or the focus. */
+  readonly hasTooltip?: boolean;
   /** For a button that toggles. */
   readonly isPressed?: boolean;
 }

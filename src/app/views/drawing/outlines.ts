@@ -2,6 +2,8 @@ import type { LineItem, Outline, Point } from './model.ts';
 
 /** The height of the ellipse at each end of a disk, and the size of a document's fold and a folder's tab. */
 const RIM = 10;
+/** The radius of a rounded line's corners. */
+const CORNER = 7;
 
 /** The SVG paths of the outlines that CSS can't draw, for a box of `w` by `h` pixels at the origin. */
 export const outlinePaths: Partial<Record<Outline, (w: number, h: number) => string>> = {
@@ -42,9 +44,17 @@ export function pointsAlong({ points, curve }: Pick<LineItem, 'points' | 'curve'
   return [...between, points.at(-1)!];
 }
 
-export function linePath({ points, curve }: LineItem): string {
+/** Where a rounded corner ends on the way to a neighboring point. */
+function cornerEnd(corner: Point, toward: Point): Point {
+  const share = Math.min(0.5, CORNER / Math.hypot(toward.x - corner.x, toward.y - corner.y));
+  return { x: corner.x + share * (toward.x - corner.x), y: corner.y + share * (toward.y - corner.y) };
+}
+
+export function linePath({ points, curve, isRounded }: LineItem): string {
   const step = (to: Point, at: number): string => {
     if (at === 0) return `M${pair(to)}`;
+    const next = isRounded && points[at + 1];
+    if (next) return `L${pair(cornerEnd(to, points[at - 1]!))}Q${pair(to)} ${pair(cornerEnd(to, next))}`;
     return curve ? `C${[...controlPoints(points[at - 1]!, to, curve), to].map(pair).join(' ')}` : `L${pair(to)}`;
   };
   return points.map(step).join('');

@@ -11,7 +11,7 @@ import { rightOf } from '../../kit/look/geometry.ts';
 import { versionOf } from '../../kit/look/workload-colors.ts';
 import type { World } from '../../state/index.ts';
 import type { Tone } from '../../ui/index.ts';
-import type { Paint, PodItem, PodState, Point, Rect } from './model.ts';
+import type { Paint, PodItem, PodState, Point, Rect, Thing } from './model.ts';
 import type { Sheet } from './sheet.ts';
 
 export const BADGE_HEIGHT = 20;
@@ -19,8 +19,17 @@ export const BADGE_HEIGHT = 20;
 export const HEADER_HEIGHT = 26;
 /** A card at rest. Only the current subject gets an `accent` border, and only a state gets a tone. */
 export const CARD = { fill: 'card', stroke: 'edge-strong' } as const;
+/** Secondary text. */
+export const NOTE = { size: 12, paint: 'ink-soft' } as const;
+/** A link that is in use, and one that isn't. */
+export const ARROW = { stroke: 'accent', strokeWidth: 2, arrow: true } as const;
+export const IDLE = { stroke: 'wire', dashed: true } as const;
 
 type Line = Point & { readonly width: number };
+
+/** The points of a horizontal line at `y`, and of a vertical line at `x`. */
+export const across = (y: number, ...xs: number[]): Point[] => xs.map((x) => ({ x, y }));
+export const down = (x: number, ...ys: number[]): Point[] => ys.map((y) => ({ x, y }));
 
 export interface PodOptions {
   /** The first line. Default: its workload's name. */
@@ -53,10 +62,11 @@ export function drawPod(sheet: Sheet, world: World, record: ObjectRecord, box: R
     if (width < 64) return sheet.icon(icon, { x: x + width / 2 - 7, y: y + height / 2 - 7 }, 14);
     const hasDetail = height >= 38 && detail !== '';
     const top = y + Math.min(8, (height - (hasDetail ? 33 : 17)) / 2);
-    // The usual icon gives way to the name.
-    const hasIcon = icon !== Box || sheet.widthOf(label, { bold: true }) <= width - 30;
-    if (hasIcon) sheet.icon(icon, { x: x + width - 20, y: top + 1.5 }, 14);
-    sheet.text(label, { x: x + 7, y: top, bold: true, maxWidth: width - (hasIcon ? 30 : 12) });
+    // The usual icon gives way to the name and to a stand-in's corner mark. Any other icon moves clear of the mark.
+    const hasIcon = icon !== Box || (!view.isStandIn && sheet.widthOf(label, { bold: true }) <= width - 30);
+    const inset = view.isStandIn ? 25 : 20;
+    if (hasIcon) sheet.icon(icon, { x: x + width - inset, y: top + 1.5 }, 14);
+    sheet.text(label, { x: x + 7, y: top, bold: true, maxWidth: width - (hasIcon ? inset + 10 : 12) });
     if (hasDetail) sheet.text(detail, { x: x + 7, y: top + 17, size: 12, mono: true, maxWidth: width - 12 });
   };
   const { isStandIn } = view;
@@ -79,10 +89,9 @@ export interface HeaderOptions {
   readonly note?: string;
 }
 
-const NOTE = { size: 12, paint: 'ink-soft' } as const;
-
 /** Draws an icon and a name in a line `HEADER_HEIGHT` high. The icon gives way to the name. Returns the name's box. */
-function drawTitle(sheet: Sheet, [icon, paint]: [LucideIcon, Paint], name: string, { x, y, width }: Line): Rect {
+export function drawTitle(sheet: Sheet, [icon, paint]: [LucideIcon, Paint], name: string, at: Line): Rect {
+  const { x, y, width } = at;
   const left = sheet.widthOf(name, { bold: true }) <= width - 32 ? 27 : 6;
   if (left > 6) sheet.icon(icon, { x: x + 8, y: y + 6 }, 14, paint);
   return sheet.text(name, { x: x + left, y: y + 4.5, bold: true, paint: 'ink', maxWidth: width - left - 4 });
@@ -113,30 +122,41 @@ export function drawNode(sheet: Sheet, world: World, name: string, box: Rect, op
   drawNodeHeader(sheet, world, name, box, options);
 }
 
-const COMPONENT_STYLES = {
-  running: CARD,
-  subject: { ...CARD, stroke: 'accent' },
-  stopped: { fill: 'bad-soft', stroke: 'bad-fill', dashed: true },
+/** The style of a component's card, and the color of its icon. */
+const COMPONENT_LOOKS = {
+  running: [CARD, 'accent'],
+  subject: [{ ...CARD, stroke: 'accent' }, 'accent'],
+  stopped: [{ fill: 'bad-soft', stroke: 'bad-fill', dashed: true }, 'bad'],
+  absent: [{ stroke: 'ink-soft', dashed: true }, 'ink-soft'],
 } as const;
+
+export interface ComponentOptions extends HeaderOptions {
+  readonly state?: keyof typeof COMPONENT_LOOKS;
+  /** A second line, under the name. An empty one leaves that line to the caller. */
+  readonly detail?: string;
+  /** Makes only the header a `thing`, for a card with other things in it. */
+  readonly header?: Omit<Thing, keyof Rect> & { readonly width?: number };
+}
 
 /**
  * Draws a component, such as `kube-apiserver` or `etcd`, as a card with its icon and name at the top. A card that is too
  * low for anything else has them in the middle. Wrap it in a `thing` to make it selectable. Returns the name's box.
  */
-export function drawComponent(
-  sheet: Sheet,
-  component: string,
-  box: Rect,
-  { label = component, note = '', state = 'running' }: HeaderOptions & { state?: keyof typeof COMPONENT_STYLES } = {},
-): Rect {
-  const y = box.y + (box.height < HEADER_HEIGHT + 16 ? (box.height - HEADER_HEIGHT) / 2 : 1);
-  sheet.shape('box', box, COMPONENT_STYLES[state]);
-  const name = drawTitle(sheet, [componentIcon(component), state === 'stopped' ? 'bad' : 'accent'], label, {
-    ...box,
-    y,
-  });
-  if (sheet.widthOf(note, NOTE) <= rightOf(box) - rightOf(name) - 16)
-    sheet.text(note, { x: rightOf(box) - 8, y: y + 5, align: 'end', ...NOTE });
+export function drawComponent(sheet: Sheet, component: string, box: Rect, options: ComponentOptions = {}): Rect {
+  const { label = component, note = '', state = 'running', detail, header } = options;
+  const [style, paint] = COMPONENT_LOOKS[state];
+  const isLow = detail === undefined && box.height < HEADER_HEIGHT + 16;
+  const y = box.y + (isLow ? (box.height - HEADER_HEIGHT) / 2 : Math.min(1, (box.height - 40) / 2));
+  let name = box;
+  const draw = (): void => {
+    name = drawTitle(sheet, [componentIcon(component), paint], label, { ...box, y });
+    if (sheet.widthOf(note, NOTE) <= rightOf(box) - rightOf(name) - 16)
+      sheet.text(note, { x: rightOf(box) - 8, y: y + 5, align: 'end', ...NOTE });
+  };
+  sheet.shape('box', box, style);
+  if (header) sheet.thing({ ...box, y, height: HEADER_HEIGHT, ...header }, draw);
+  else draw();
+  sheet.text(detail ?? '', { x: box.x + 8, y: y + 22, maxWidth: box.width - 12, ...NOTE });
   return name;
 }
 
@@ -162,4 +182,11 @@ export function drawBadge(
   const inset = icon ? 22 : 8;
   sheet.text(text, { x: x + inset, y: y + 2, size: 12, bold: true, paint: tone, maxWidth: width - inset - 8 });
   return box;
+}
+
+/** Like `drawBadge`, but a healthy state is only a dot and a word, as on a node. */
+export function drawStatus(sheet: Sheet, text: string, tone: Tone, at: Point & { readonly maxWidth: number }): void {
+  if (tone !== 'ok') return void drawBadge(sheet, text, tone, at);
+  sheet.shape('pill', { x: at.x + 6, y: at.y + 6, width: 8, height: 8 }, { fill: 'ok-fill' });
+  sheet.text(text, { x: at.x + 20, y: at.y + 2, maxWidth: at.maxWidth - 20, ...NOTE });
 }

@@ -1,52 +1,102 @@
 import { Graph, layout } from '@dagrejs/dagre';
-import type { Point } from '../../drawing/model.ts';
 import { idOf, type Link } from './model.ts';
+import { spread, sum } from './spread.ts';
 
-/** A card, or a lane in which an edge passes a rank. */
-export interface Slot {
-  /** The card's key or the edge's ID. */
-  readonly id: string;
-  readonly isLane: boolean;
-  /** Its distance from the middle of the graph, across the ranks, in cards. */
-  readonly offset: number;
+/** Where the links go. A slot is a card's key, or a lane in which the links of one caller pass a rank together. */
+export interface Arrangement {
+  /** The slots of each rank. */
+  readonly ranks: readonly (readonly string[])[];
+  /** By link ID: its caller, a lane in each rank that it passes, and its callee. */
+  readonly stops: ReadonlyMap<string, readonly string[]>;
 }
 
-const [CARD, GAP] = [80, 20];
+/** The breadth of a lane, in pixels. */
+export const LANE = 7;
+/** The breadth that ordering assumes for a card, and the most air between two cards. */
+const [USUAL_CARD, MAX_AIR] = [110, 28];
+/** How many times each rank is moved toward its neighbors. */
+const SWEEPS = 12;
 const ROOT = 'root';
-const MAX_CACHED = 100;
-const cache = new Map<string, Slot[][]>();
 
-function runDagre(links: readonly Link[], ranks: ReadonlyMap<string, number>): Slot[][] {
-  const graph = new Graph();
-  graph.setGraph({ rankdir: 'LR', nodesep: GAP, edgesep: GAP / 2, ranksep: GAP });
-  for (const key of [ROOT, ...ranks.keys()]) graph.setNode(key, { width: CARD, height: CARD });
-  const endsOf = ({ from, to }: Link): [string, string] =>
-    ranks.get(from)! < ranks.get(to)! ? [from, to] : [to, from];
-  // The edges' lengths and a common root make dagre keep the given ranks.
-  for (const [from, to] of links.map(endsOf)) graph.setEdge(from, to, { minlen: ranks.get(to)! - ranks.get(from)! });
-  for (const [key, rank] of ranks)
-    if (!links.some((link) => endsOf(link)[1] === key)) graph.setEdge(ROOT, key, { minlen: rank + 1, weight: 0 });
-  layout(graph);
-  const centerOf = (key: string): Point => graph.node(key) as unknown as Point;
-  const levels = [...ranks.keys()].map((key) => centerOf(key).y);
-  const offsetOf = ({ y }: Point): number => (y - (Math.min(...levels) + Math.max(...levels)) / 2) / (CARD + GAP);
-  const slots: Slot[][] = [];
-  for (const [id, rank] of ranks) (slots[rank] ??= []).push({ id, isLane: false, offset: offsetOf(centerOf(id)) });
-  for (const link of links) {
-    const [from, to] = endsOf(link);
-    // An edge has a point in each rank, and one between each two.
-    const { points } = graph.edge(from, to) as { points: Point[] };
-    for (let step = 1; ranks.get(from)! + step < ranks.get(to)!; step++)
-      slots[ranks.get(from)! + step]!.push({ id: idOf(link), isLane: true, offset: offsetOf(points[2 * step]!) });
-  }
-  return slots.map((rank) => rank.sort((a, b) => a.offset - b.offset));
+export const isLane = (slot: string): boolean => slot.startsWith('lane ');
+
+/** Adds the lanes that the links need. The slots of a rank are in no particular order. */
+export function withLanes(links: readonly Link[], ranksByKey: ReadonlyMap<string, number>): Arrangement {
+  const ranks: Set<string>[] = [];
+  const stops = links.map((link): [string, string[]] => {
+    const [first, last] = [ranksByKey.get(link.from)!, ranksByKey.get(link.to)!];
+    const passed = Array.from({ length: Math.abs(last - first) + 1 }, (_, at) => first + Math.sign(last - first) * at);
+    const slots = [link.from, ...passed.slice(1, -1).map((rank) => `lane ${rank} ${link.from}`), link.to];
+    passed.forEach((rank, at) => (ranks[rank] ??= new Set()).add(slots[at]!));
+    return [idOf(link), slots];
+  });
+  return { ranks: Array.from(ranks, (slots) => [...(slots ?? [])]), stops: new Map(stops) };
 }
+
+/** The distinct steps from one slot to the next, in the direction of the calls. */
+export function hopsOf({ stops }: Arrangement): Link[] {
+  const hops = [...stops.values()].flatMap((slots) => slots.slice(1).map((to, at) => ({ from: slots[at]!, to })));
+  return [...new Map(hops.map((hop) => [idOf(hop), hop])).values()];
+}
+
+/**
+ * Finds each slot's center between 0 and `extent`, near the slots that it's linked to. `breadthOf` includes a gap. With
+ * `canReorder`, slots may pass each other once the picture has taken shape.
+ */
+export function settle(
+  arrangement: Arrangement,
+  breadthOf: (slot: string) => number,
+  extent: number,
+  canReorder = false,
+): Map<string, number> {
+  const hops = hopsOf(arrangement);
+  const ranks = arrangement.ranks.map((slots) => [...slots]);
+  const centers = new Map(ranks.flat().map((slot) => [slot, extent / 2]));
+  // A lane follows only its own line, so that it goes straight on where it can.
+  const pullOn = (slot: string): number => {
+    const near = hops.flatMap(({ from, to }) => (to === slot ? from : from === slot && !isLane(slot) ? to : []));
+    return sum(near.map((one) => centers.get(one)!)) / near.length;
+  };
+  for (let sweep = 0; sweep < SWEEPS; sweep++)
+    for (const slots of ranks) {
+      if (canReorder && (sweep === 2 || sweep === 3)) slots.sort((a, b) => pullOn(a) - pullOn(b));
+      const air = Math.min(MAX_AIR, (extent - sum(slots.map(breadthOf))) / slots.length);
+      const airy = slots.map((slot) => breadthOf(slot) + (isLane(slot) ? Math.min(air, LANE) : air));
+      spread(slots.map(pullOn), airy, 0, extent).forEach((center, at) => centers.set(slots[at]!, center));
+    }
+  for (const slots of canReorder ? [] : ranks)
+    for (const lane of slots.filter(isLane)) {
+      const isClear = (slot: string): boolean =>
+        slot === lane || Math.abs(centers.get(slot)! - pullOn(lane)) >= (breadthOf(slot) + LANE) / 2;
+      if (slots.every(isClear)) centers.set(lane, pullOn(lane));
+    }
+  return centers;
+}
+
+const sortedBy = (arrangement: Arrangement, placeOf: (slot: string) => number): Arrangement => ({
+  ...arrangement,
+  ranks: arrangement.ranks.map((slots) => slots.toSorted((a, b) => placeOf(a) - placeOf(b))),
+});
 
 /** Orders each rank for few crossings. The result depends only on who calls whom, and not on any state or size. */
-export function arrange(links: readonly Link[], ranks: ReadonlyMap<string, number>): readonly (readonly Slot[])[] {
-  if (links.length === 0) return [];
-  const shape = JSON.stringify([links.map(idOf), [...ranks]]);
-  if (cache.size >= MAX_CACHED) cache.clear();
-  if (!cache.has(shape)) cache.set(shape, runDagre(links, ranks));
-  return cache.get(shape)!;
+export function arrange(unordered: Arrangement): Arrangement {
+  const graph = new Graph().setGraph({ rankdir: 'LR' });
+  const rankOf = new Map(unordered.ranks.flatMap((slots, rank) => slots.map((slot) => [slot, rank])));
+  for (const slot of [ROOT, ...rankOf.keys()]) graph.setNode(slot, { width: 1, height: 1 });
+  const hops = hopsOf(unordered);
+  for (const { from, to } of hops) {
+    // A card with a single caller belongs right under it.
+    const weight = !isLane(to) && hops.filter((one) => one.to === to).length === 1 ? 5 : 1;
+    if (rankOf.get(from)! < rankOf.get(to)!) graph.setEdge(from, to, { weight });
+    else graph.setEdge(to, from, { weight });
+  }
+  // A common root makes dagre keep the given ranks.
+  for (const [slot, rank] of rankOf)
+    if (graph.inEdges(slot)!.length === 0) graph.setEdge(ROOT, slot, { minlen: rank + 1, weight: 0 });
+  layout(graph);
+  const first = sortedBy(unordered, (slot) => (graph.node(slot) as { y: number }).y);
+  // dagre counts only crossings. Settling also shortens the lines.
+  const extent = USUAL_CARD * Math.max(...first.ranks.map(({ length }) => length));
+  const centers = settle(first, (slot) => (isLane(slot) ? LANE : USUAL_CARD), extent, true);
+  return sortedBy(first, (slot) => centers.get(slot)!);
 }

@@ -12,12 +12,20 @@ function wasSettled({ world, atUs }: Snapshot, { pods }: Row, failedUs = 0): boo
   return pods.every(({ key }) => (recording.versions('objects', key, atUs).at(-1)?.atUs ?? 0) + SETTLING_US < failedUs);
 }
 
+/** Whether a workload's pods are still starting, or their init containers wait for something else. */
+const onlyWaits = ({ pods, health, working, desired }: Row): boolean =>
+  working === 0 &&
+  desired > 0 &&
+  (health === 'fine' ||
+    (pods.length > 0 && pods.every(({ state, status }) => state === 'wait' && /^Init:\d/.test(status))));
+
 /** Where a failing edge's cause is: in the edge, in its callee or in that one's calls. Undefined if it isn't known. */
 function locate(snapshot: Snapshot, edge: Edge, callee: Card, hasFailingCalls: boolean) {
   const { outcome, status, policies, isWrongPort } = edge;
   if (policies || isWrongPort || /^(no-dns|no-address|not-http)$/.test(outcome!)) return 'edge';
   if (callee.type === 'router' && !callee.router.problem && hasFailingCalls) return 'calls';
   if (callee.type !== 'row') return 'callee';
+  if (onlyWaits(callee.row)) return hasFailingCalls ? 'calls' : undefined;
   if (isTroubled(callee.row))
     return hasFailingCalls && !callee.row.pods.some(({ state }) => state === 'dead') ? 'calls' : 'callee';
   // A controller answers 502 itself when it is refused, and 504 when it gets no answer.

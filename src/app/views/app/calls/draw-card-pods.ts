@@ -25,19 +25,18 @@ function drawSquarePod({ sheet, world }: Painter, { key, state, status }: PodFac
   drawPod(sheet, world, world.object(key)!, box, { draw, ...(load && { note: describeLoad(load) }) });
 }
 
-/** The width of a workload's pods and disks in one line. */
-export const podsWidth = ({ pods, disks }: Row, side: number): number => (pods.length + disks.length) * (side + GAP);
-
-/** Draws a workload's pods and disks as large as they fit. Pods without room are counted. Returns the width used. */
-export function drawCardPods(painter: Painter, row: Row, area: Rect): number {
+/** Draws a workload's pods and disks as large as they fit. Pods without room are counted. */
+export function drawCardPods(painter: Painter, row: Row, area: Rect): void {
   const { sheet } = painter;
   const fitting = (length: number, side: number): number => Math.floor((length + GAP) / (side + GAP));
   const total = row.pods.length + row.disks.length;
+  const canCount = area.width >= MIN_POD + GAP + COUNT_WIDTH;
   let side = area.height;
-  while (side > MIN_POD && fitting(area.width, side) * fitting(area.height, side) < total) side--;
+  while (side > (canCount ? MIN_POD : MIN_POD / 3) && fitting(area.width, side) * fitting(area.height, side) < total)
+    side--;
   const lines = fitting(area.height, side);
   const isCrowded = fitting(area.width, side) * lines < row.pods.length;
-  const perLine = Math.max(1, fitting(area.width - (isCrowded ? COUNT_WIDTH : 0), side));
+  const perLine = Math.max(1, fitting(area.width - (isCrowded && canCount ? COUNT_WIDTH : 0), side));
   const troubledFirst = row.pods.toSorted((a, b) => Number(a.state === 'ok') - Number(b.state === 'ok'));
   const pods = isCrowded ? troubledFirst.slice(0, perLine * lines) : row.pods;
   const top = area.y + (area.height + GAP - Math.min(lines, Math.ceil(total / perLine)) * (side + GAP)) / 2;
@@ -54,13 +53,11 @@ export function drawCardPods(painter: Painter, row: Row, area: Rect): number {
     if (total === 2 && pods.length === 1) sheet.shape('box', joint, { fill: 'ink-soft', radius: 0 });
     drawDisk(painter, disk, { x: x + side / 4, y: y + 1, width: 0.75 * side, height: side - 2 }, '');
   });
-  const used = Math.min(total, perLine) * (side + GAP);
-  if (!isCrowded) return used;
+  if (!isCrowded || !canCount) return;
   sheet.text(`+${row.pods.length - pods.length}`, {
-    x: area.x + used,
+    x: area.x + perLine * (side + GAP),
     y: area.y + area.height / 2 - 8,
     size: 12,
     maxWidth: COUNT_WIDTH,
   });
-  return area.width;
 }

@@ -1,29 +1,37 @@
 import { translate } from '../../../i18n/index.ts';
 import { sharedPrefix } from '../../../kit/names/short-names.ts';
 import type { World } from '../../../state/index.ts';
+import { estimateWidth } from '../../drawing/measure.ts';
 import type { Figure, Level } from '../../drawing/model.ts';
 import { Sheet } from '../../drawing/sheet.ts';
 import type { AppActions } from '../context.ts';
 import { drawCalls, type Detail } from './draw.ts';
+import { withLanes } from './arrange.ts';
 import { widthNeeded } from './layout.ts';
-import { fails, idOf, rowOf, USERS, type CallGraph, type Card } from './model.ts';
+import { fails, idOf, rowOf, USERS, type CallGraph, type Card, type Link } from './model.ts';
 import { ranksOf } from './ranks.ts';
-import { sizes, type CardSize } from './sizes.ts';
+import { sharedIn } from './shelves.ts';
+import { cardSizes, sizes, type CardSize } from './sizes.ts';
+import type { Focus } from './words.ts';
 
 const MIN_PREFIX = 8;
 /** A narrower room is drawn from top to bottom. */
 const MIN_ACROSS = 480;
-/** The most linked cards that are drawn large, and that stay clear in tight rows. */
-const [MAX_LARGE, MAX_IN_ROWS] = [12, 16];
+/** The most linked cards that are drawn large, and that leave room for their lines if each has two lines of text. */
+const [MAX_LARGE, MAX_TWO_LINES] = [8, 18];
 
-/** The subject, then the failures from their causes back to the users, and then whatever is closest to the users. */
-function byImportance({ cards, edges, causes }: CallGraph): Card[] {
+/** The subject, then the failures from their causes back to the users, and then the main ways from the users. */
+function byImportance({ cards, edges, causes }: CallGraph, main: readonly Link[]): Card[] {
   const failing = edges.filter(fails);
   const causing = failing.filter((edge) => causes.includes(idOf(edge)) || causes.includes(edge.to));
   const trail = new Set(causing.flatMap(({ from, to }) => [to, from]));
   for (const key of trail) for (const { from, to } of failing) if (to === key) trail.add(from);
   const reached = new Set([USERS]);
-  for (const key of reached) for (const { from, to } of edges) if (from === key) reached.add(to);
+  const callsOf = ({ to }: Link): number => main.filter(({ from }) => from === to).length;
+  const busiestFirst = main.toSorted((a, b) => callsOf(b) - callsOf(a));
+  // Each key that is added makes the loop go on.
+  for (const _ of reached)
+    reached.add(busiestFirst.find(({ from, to }) => reached.has(from) && !reached.has(to))?.to ?? USERS);
   const subjects = cards.filter((card) => rowOf(card)?.isSubject).map(({ key }) => key);
   const down = cards.filter((card) => rowOf(card)?.health === 'down').map(({ key }) => key);
   const linked = edges.flatMap(({ from, to }) => [from, to]);
@@ -32,29 +40,33 @@ function byImportance({ cards, edges, causes }: CallGraph): Card[] {
 }
 
 /** First the cards get smaller, and then only the most important ones remain. */
-export function callsFigure(graph: CallGraph, world: World, actions: AppActions): Figure {
+export function callsFigure(graph: CallGraph, world: World, actions: AppActions, focus: Focus = {}): Figure {
   const { cards, edges } = graph;
-  const ranked = byImportance(graph);
-  const ranks = ranksOf(edges);
-  const shared = sharedPrefix(cards.flatMap((card) => rowOf(card)?.name ?? []));
+  const shared = sharedIn(edges);
+  const ranked = byImportance(graph, shared.main);
+  const ranks = ranksOf(shared.main);
+  const start = sharedPrefix(cards.flatMap((card) => rowOf(card)?.name ?? []));
   // People type these names into calls, so they're shortened only if that saves much and can't be misread.
-  const isOnAll = cards.every(({ type, name }) => type === 'users' || type === 'router' || name.startsWith(shared));
-  const prefix = isOnAll && shared.length >= MIN_PREFIX ? shared : '';
+  const isOnAll = cards.every(({ type, name }) => type === 'users' || type === 'router' || name.startsWith(start));
+  const prefix = isOnAll && start.length >= MIN_PREFIX ? start : '';
+  const widthOf = (size: CardSize): number =>
+    widthNeeded(withLanes(shared.main, ranks), cardSizes({ graph, prefix }, size, estimateWidth, 'x'));
   const level = (axis: Detail['axis'], size: CardSize, least = cards.length): Level => ({
-    minWidth: axis === 'x' ? Math.max(MIN_ACROSS, widthNeeded(ranks, size)) : 0,
+    minWidth: axis === 'x' ? Math.max(MIN_ACROSS, widthOf(size)) : 0,
     counts: { least, most: cards.length },
     draw: (room, count) => {
-      const painter = { sheet: new Sheet(room), t: translate('appView'), world, actions, graph, prefix };
+      const painter = { sheet: new Sheet(room), t: translate('appView'), world, actions, graph, prefix, shared, focus };
       return drawCalls(painter, { axis, size, shown: cards.filter((card) => ranked.indexOf(card) < count) });
     },
   });
-  const { huge, large, medium, small, line } = sizes;
+  const { huge, large, medium, small } = sizes;
+  // In a small graph, a card of one line has room for its status.
+  const line = ranks.size <= MAX_LARGE ? { ...sizes.line, minWidth: 108, width: 280 } : sizes.line;
   const levels = [
     ...(ranks.size <= MAX_LARGE ? [level('x', huge), level('x', large)] : []),
-    ...[level('x', medium), level('x', small), level('y', medium)],
-    level('x', line),
-    ...(ranks.size <= MAX_IN_ROWS ? [level('y', small), level('y', line)] : []),
-    ...[level('x', small, 2), level('y', line, 2)],
+    ...[level('x', medium), level('x', small)],
+    ...(ranks.size <= MAX_TWO_LINES ? [level('y', medium), level('y', small)] : []),
+    ...[level('x', line), level('y', line), level('x', small, 2), level('y', line, 2)],
   ];
   return { subject: rowOf(ranked[0])?.isSubject ? ranked[0]!.key : '', levels };
 }

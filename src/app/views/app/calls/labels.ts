@@ -1,62 +1,65 @@
-import { overlaps } from '../../../kit/look/geometry.ts';
-import type { Point, Rect } from '../../drawing/model.ts';
+import { bottomOf, overlaps, rightOf, type Point, type Rect, type Size } from '../../../kit/look/geometry.ts';
 import { pointsAlong } from '../../drawing/outlines.ts';
 
-const STEP = 7;
-/** A label of this height would hide much of its own line. */
-const TALL = 30;
-
-/** Where a label's center can be from a point of its line, and what that costs: beside it, on it, or diagonally off it. */
-const shiftsOf = (axis: 'x' | 'y', dx: number, dy: number): (readonly [number, number, number])[] => [
-  ...[1, -1].map((side) => (axis === 'x' ? ([0, -side * dy, 0] as const) : ([side * dx, 0, 0] as const))),
-  [0, 0, 1],
-  ...[14 - dx, dx - 14].flatMap((x) => [-dy, dy].map((y) => [x, y, 2] as const)),
-];
+const STEP = 4;
+/** Hiding part of an arrowhead is as bad as hiding this many steps of a line. */
+const ARROW_COST = 20;
 
 const isNear = (box: Rect, { x, y }: Point, margin: number): boolean =>
-  x > box.x - margin && x < box.x + box.width + margin && y > box.y - margin && y < box.y + box.height + margin;
+  x > box.x - margin && x < rightOf(box) + margin && y > box.y - margin && y < bottomOf(box) + margin;
 
-/** Finds room for the edges' labels, clear of the cards and of each other. Ask for the important ones first. */
+/** Finds room for labels, clear of the cards and of each other. Ask for the important ones first. */
 export class LabelPlacer {
-  private readonly lines: ReadonlyMap<string, readonly Point[]>;
+  private readonly paths: readonly (readonly Point[])[];
+  private lines: readonly Point[][] | undefined;
   private readonly taken: Rect[];
   private readonly area: Rect;
-  private readonly axis: 'x' | 'y';
 
-  constructor(paths: ReadonlyMap<string, readonly Point[]>, axis: 'x' | 'y', cards: readonly Rect[], area: Rect) {
-    this.lines = new Map([...paths].map(([id, points]) => [id, pointsAlong({ points, curve: axis }, STEP)]));
+  /** Labels hide as little of `paths` as they can. */
+  constructor(paths: readonly (readonly Point[])[], cards: readonly Rect[], area: Rect) {
+    this.paths = paths;
     this.taken = [...cards];
     this.area = area;
-    this.axis = axis;
   }
 
-  /** Beside its line if no other is near, or else on it, where it hides the least. Undefined if there is no room. */
-  place(id: string, width: number, height: number): Rect | undefined {
-    const own = this.lines.get(id)!;
-    const others = [...this.lines.values()].filter((line) => line !== own).flat();
-    const shifts = shiftsOf(this.axis, width / 2 + 6, height / 2 + 4);
-    const [start, tip] = [own[0]!, own.at(-1)!];
-    // The exact middle may be the only place where a label fits between two cards.
-    const middle = { x: (start.x + tip.x) / 2, y: (start.y + tip.y) / 2 };
-    const isOnLine = own.some(({ x, y }) => Math.hypot(x - middle.x, y - middle.y) < STEP);
+  /** Beside or on a line, and near its end, where it no longer shares a trunk. Undefined if there is no room. */
+  onLine(points: readonly Point[], { width, height }: Size): Rect | undefined {
+    const [dx, dy] = [width / 2 + 6, height / 2 + 4];
+    const shifts = [...[-dy, dy, 0].map((y) => [0, y] as const), ...[dx, -dx].map((x) => [x, 0] as const)];
+    const boxes = pointsAlong({ points }, 2)
+      .reverse()
+      .flatMap(({ x, y }) =>
+        shifts.map(([sx, sy]) => ({ x: x - width / 2 + sx, y: y - height / 2 + sy, width, height })),
+      );
+    return this.take(boxes, (box, at) => (this.isFree(box) ? at / 10 : Infinity));
+  }
+
+  /** Across the upper or lower edge of a card. */
+  onCard(card: Rect, { width, height }: Size): Rect {
+    const sides = [rightOf(card) - width - 6, card.x + 6, rightOf(card) - 14, card.x + 14 - width];
+    const boxes = [card.y - height + 4, bottomOf(card) - 4].flatMap((y) => sides.map((x) => ({ x, y, width, height })));
+    const inside = { ...boxes[0]!, x: Math.max(0, sides[0]!), y: Math.max(0, boxes[0]!.y) };
+    return this.take([inside, ...boxes], (box) => (this.isFree(box, card) ? 0 : 100 * ARROW_COST))!;
+  }
+
+  private take(boxes: readonly Rect[], baseCostOf: (box: Rect, at: number) => number): Rect | undefined {
+    this.lines ??= this.paths.map((points) => pointsAlong({ points }, STEP));
+    const [points, heads] = [this.lines.flat(), this.lines.flatMap((line) => line.slice(-3))];
     let [best, lowest]: [Rect | undefined, number] = [undefined, Infinity];
-    for (const [at, { x, y }] of [...(isOnLine ? [middle] : []), ...own.toReversed()].entries())
-      for (const [dx, dy, penalty] of shifts) {
-        const isBeside = dx !== 0 || dy !== 0;
-        const box = { x: x - width / 2 + dx, y: y - height / 2 + dy, width, height };
-        const base = at / 20 + (isBeside || height < TALL ? penalty : 10) + (isNear(box, tip, 3) ? 3 : 0);
-        if (base >= lowest || !this.isFree(box)) continue;
-        const hidden = others.filter((point) => isNear(box, point, isBeside ? 10 : 1)).length;
-        const isUnclear = isBeside && (hidden > 0 || own.some((point) => isNear(box, point, 0)));
-        const cost = base + hidden + (isUnclear ? 20 : 0);
-        if (cost < lowest) [best, lowest] = [box, cost];
-      }
+    for (const [at, box] of boxes.entries()) {
+      const base = baseCostOf(box, at);
+      if (base >= lowest) continue;
+      const hidden = (some: readonly Point[], margin: number): number =>
+        some.filter((one) => isNear(box, one, margin)).length;
+      const cost = base + hidden(points, 0) + ARROW_COST * hidden(heads, 3);
+      if (cost < lowest) [best, lowest] = [box, cost];
+    }
     if (best) this.taken.push(best);
     return best;
   }
 
-  private isFree(box: Rect): boolean {
-    const corner = { x: box.x + box.width, y: box.y + box.height };
-    return isNear(this.area, box, 1) && isNear(this.area, corner, 1) && !this.taken.some((one) => overlaps(one, box));
+  private isFree(box: Rect, own?: Rect): boolean {
+    const isInside = [box, { x: rightOf(box), y: bottomOf(box) }].every((corner) => isNear(this.area, corner, 1));
+    return isInside && !this.taken.some((one) => one !== own && overlaps(one, box));
   }
 }

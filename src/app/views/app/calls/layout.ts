@@ -1,9 +1,10 @@
-// Fits an arrangement into a room. It computes from left to right, and swaps the axes for top to bottom.
-import type { Point, Rect } from '../../drawing/model.ts';
-import { arrange, type Slot } from './arrange.ts';
-import { idOf, isRouter, USERS, type Link } from './model.ts';
+// Fits linked cards into a room. It computes from left to right, and swaps the axes for top to bottom.
+import { clamp, type Point, type Rect, type Size } from '../../../kit/look/geometry.ts';
+import { arrange, isLane, LANE, settle, withLanes, type Arrangement } from './arrange.ts';
+import type { Link } from './model.ts';
 import { ranksOf } from './ranks.ts';
-import type { CardSize } from './sizes.ts';
+import { route, type Bundle, type Span } from './route.ts';
+import { grow, sum } from './spread.ts';
 
 export interface Layout {
   readonly boxes: ReadonlyMap<string, Rect>;
@@ -12,156 +13,147 @@ export interface Layout {
   readonly height: number;
 }
 
-export interface LayoutOptions {
-  readonly area: Rect;
-  readonly size: CardSize;
-  /** The width that a card needs for its whole name. */
-  readonly widthOf: (key: string) => number;
-}
+/** A card's size with its whole name, and the width that it takes if there is room. */
+export type SizeOf = (key: string) => Size & { readonly roomyWidth: number };
 
 export const CARD_GAP = 10;
-const [USERS_WIDTH, USERS_HEIGHT, ROUTER_WIDTH, ROUTER_HEIGHT] = [48, 52, 100, 62];
-const [MIN_COLUMN_GAP, COLUMN_GAP, MAX_COLUMN_GAP] = [52, 68, 150];
-const [MIN_ROW_GAP, MAX_ROW_GAP, MAX_ROW_CARD] = [20, 64, 280];
-const [LANE, ARROW] = [6, 7];
+const [COLUMN_GAP, MAX_COLUMN_GAP, MAX_ROW_GAP] = [52, 130, 64];
+/** In a gap: the room before the first track, between two tracks, and for an arrowhead. */
+const [STUB, TRACK, ARROW] = [8, 6, 11];
 
-const sum = (values: readonly number[]): number => values.reduce((total, one) => total + one, 0);
-const clamp = (value: number, least: number, most: number): number => Math.max(least, Math.min(most, value));
-const cardsIn = (rank: readonly Slot[]): string[] => rank.flatMap(({ id, isLane }) => (isLane ? [] : id));
-const middleOf = ({ y, height }: Rect): number => y + height / 2;
+const MAX_CACHED = 300;
+const cache = new Map<string, unknown>();
 
-export function widthNeeded(ranks: ReadonlyMap<string, number>, { minWidth, hasButtons }: CardSize): number {
-  const all = new Set(ranks.values()).size;
-  const wide = new Set([...ranks].flatMap(([key, rank]) => (key === USERS ? [] : rank))).size;
-  return wide * minWidth + (all - wide) * USERS_WIDTH + (all - 1) * (hasButtons ? COLUMN_GAP : MIN_COLUMN_GAP);
+/** Remembers a result by its inputs. Every redraw lays the graph out in several sizes, and the inputs seldom change. */
+function cached<T>(inputs: unknown, compute: () => T): T {
+  const id = JSON.stringify(inputs);
+  if (cache.size >= MAX_CACHED) cache.clear();
+  if (!cache.has(id)) cache.set(id, compute());
+  return cache.get(id) as T;
 }
 
-/** Moves centers apart as little as it takes for their breadths to fit side by side between 0 and `extent`. */
-function spread(wanted: readonly number[], breadths: readonly number[], extent: number): number[] {
-  const packed = breadths.map((breadth, at) => sum(breadths.slice(0, at)) + breadth / 2);
-  const shifts = wanted.map((center, at) => center - packed[at]!);
-  return packed.map((center, at) => {
-    const shift = (Math.max(...shifts.slice(0, at + 1)) + Math.min(...shifts.slice(at))) / 2;
-    return center + clamp(shift, 0, extent - sum(breadths));
-  });
-}
+const ordered = (one: Arrangement): Arrangement => cached([one.ranks, [...one.stops.keys()]], () => arrange(one));
 
-/** A rank's slots, their breadths with their gaps, and its size in the direction of the calls. */
-interface Rank {
-  readonly slots: readonly Slot[];
-  readonly breadths: readonly number[];
-  readonly depth: number;
-}
+const columnWidths = ({ ranks }: Arrangement, widthOf: (key: string) => number): number[] =>
+  ranks.map((slots) => Math.max(0, ...slots.filter((slot) => !isLane(slot)).map(widthOf)));
 
-/** The boxes of each card and of each edge's lanes. */
-function place(ranks: readonly Rank[], area: Rect, gap: number, pitch: number): Map<string, Rect[]> {
-  const extent = area.height + CARD_GAP;
-  const reach = Math.max(0.01, ...ranks.flatMap(({ slots }) => slots.map(({ offset }) => Math.abs(offset))));
-  const scale = Math.min(1.6 * pitch, (extent - pitch) / 2 / reach);
-  const placed = new Map<string, Rect[]>();
-  let x = area.x + (area.width - sum(ranks.map(({ depth }) => depth + gap)) + gap) / 2;
-  for (const { slots, breadths, depth } of ranks) {
-    const air = clamp((extent - sum(breadths)) / slots.length, 0, 14);
-    const wanted = slots.map(({ offset }) => extent / 2 + offset * scale);
-    const centers = spread(
-      wanted,
-      breadths.map((one) => one + air),
-      extent,
+/** The least width of a layout from left to right. */
+export const widthNeeded = (arrangement: Arrangement, sizeOf: SizeOf): number =>
+  sum(columnWidths(arrangement, (key) => sizeOf(key).width + COLUMN_GAP)) - COLUMN_GAP;
+
+const breadthsOf = (slots: readonly string[], cardBreadth: (key: string) => number): number[] =>
+  slots.map((slot) => (isLane(slot) ? LANE : cardBreadth(slot) + CARD_GAP));
+
+/** Continues each full rank in the next one, until the cards and the lanes fit side by side, or one card is left. */
+function wrap(links: readonly Link[], extent: number, cardBreadth: (key: string) => number): Arrangement {
+  for (let capacity = extent + CARD_GAP; ; capacity -= 3 * LANE) {
+    const wrapped = withLanes(
+      links,
+      ranksOf(links, (keys) => sum(breadthsOf(keys, cardBreadth)) <= capacity),
     );
-    slots.forEach(({ id, isLane }, at) => {
-      const height = isLane ? 0 : breadths[at]! - CARD_GAP;
-      const y = Math.round(area.y + clamp(centers[at]! - (height + CARD_GAP) / 2, 0, area.height));
-      const width = id === USERS ? Math.min(depth, USERS_WIDTH) : depth;
-      placed.set(id, [...(placed.get(id) ?? []), { x: Math.round(x) + depth - width, y, width, height }]);
-    });
-    x += depth + gap;
+    if (capacity < 0 || wrapped.ranks.every((slots) => sum(breadthsOf(slots, cardBreadth)) <= extent + CARD_GAP))
+      return wrapped;
   }
-  return placed;
 }
 
-/** Leads each edge through its lanes. The edges at one side of a card are spread along it, in the order that they leave. */
-function route(links: readonly Link[], placed: ReadonlyMap<string, Rect[]>): Omit<Layout, 'height'> {
-  const boxes = new Map(links.flatMap(({ from, to }) => [from, to]).map((key) => [key, placed.get(key)![0]!]));
-  const stops = links.map((link) =>
-    [boxes.get(link.from)!, ...(placed.get(idOf(link)) ?? []), boxes.get(link.to)!].sort((a, b) => a.x - b.x),
-  );
-  const portOf = (own: Rect[], end: number, next: number): number => {
-    const box = own.at(end)!;
-    const all = stops
-      .filter((one) => one.at(end) === box)
-      .sort((a, b) => middleOf(a.at(next)!) - middleOf(b.at(next)!));
-    return middleOf(box) + (all.indexOf(own) - (all.length - 1) / 2) * Math.min(36, (box.height - 6) / all.length);
-  };
-  const paths = links.map((link, at): [string, Point[]] => {
-    const own = stops[at]!;
-    const points = [
-      { x: own[0]!.x + own[0]!.width, y: portOf(own, 0, 1) },
-      ...own.slice(1, -1).flatMap(({ x, y, width }) => [x, x + width].map((side) => ({ x: side, y }))),
-      { x: own.at(-1)!.x, y: portOf(own, -1, -2) },
-    ];
-    const isBack = own[0] !== boxes.get(link.from);
-    const tip = (isBack ? points.reverse() : points).pop()!;
-    return [idOf(link), [...points, { ...tip, x: tip.x + (isBack ? ARROW : -ARROW) }, tip]];
+/** Places the slots across the ranks, in the middle of `extent`. */
+function placeAcross(arrangement: Arrangement, breadths: readonly number[][], extent: number): Map<string, Span> {
+  const bySlot = new Map(arrangement.ranks.flat().map((slot, at) => [slot, breadths.flat()[at]!]));
+  const centers = settle(arrangement, (slot) => bySlot.get(slot)!, extent + CARD_GAP);
+  const breadthOf = (slot: string): number => Math.max(0, bySlot.get(slot)! - CARD_GAP);
+  const edges = [...centers].flatMap(([slot, center]) => [center - breadthOf(slot) / 2, center + breadthOf(slot) / 2]);
+  const shift = Math.round((extent - Math.min(...edges) - Math.max(...edges)) / 2);
+  return new Map([...centers].map(([slot, center]) => [slot, { center: center + shift, breadth: breadthOf(slot) }]));
+}
+
+interface Plan {
+  readonly arrangement: Arrangement;
+  /** By rank, with the gaps. */
+  readonly breadths: readonly number[][];
+  /** Each rank's size in the direction of the calls. */
+  readonly depths: readonly number[];
+  readonly maxGap: number;
+}
+
+/** Lays out a plan from left to right. `length` exceeds the area's width if the gaps need more room than it has. */
+function place({ arrangement, breadths, depths, maxGap }: Plan, area: Rect, canGrow: boolean) {
+  const spans = placeAcross(arrangement, breadths, area.height);
+  const bundles = route(arrangement, spans);
+  const tracksIn = (gap: number): number[] => bundles.flatMap((one) => (one.gap === gap ? one.track : []));
+  const lastTracks = depths.slice(1).map((_, gap) => Math.max(0, ...tracksIn(gap)));
+  const least = lastTracks.map((track) => STUB + track * TRACK + ARROW);
+  const extra = clamp((area.width - sum(depths) - sum(least)) / least.length, canGrow ? 0 : -Infinity, maxGap);
+  const gaps = least.map((gap) => Math.floor(gap + extra));
+  const length = sum(depths) + sum(gaps);
+  const left = area.x + Math.max(0, Math.round((area.width - length) / 2));
+  const startOf = (rank: number): number => left + sum(depths.slice(0, rank)) + sum(gaps.slice(0, rank));
+  const boxes = new Map<string, Rect>();
+  arrangement.ranks.forEach((slots, rank) => {
+    for (const slot of slots.filter((one) => !isLane(one))) {
+      const { center, breadth } = spans.get(slot)!;
+      boxes.set(slot, { x: startOf(rank), y: area.y + center - breadth / 2, width: depths[rank]!, height: breadth });
+    }
   });
-  return { boxes, paths: new Map(paths) };
-}
-
-/** Spare width goes to long names first, and then to all workloads. */
-function columnWidths(columns: readonly (readonly string[])[], { area, size, widthOf }: LayoutOptions): number[] {
-  const widest = (of: (key: string) => number): number[] =>
-    columns.map((keys) => Math.max(...keys.map((key) => (key === USERS ? USERS_WIDTH : of(key)))));
-  const upTo = (width: number): number[] => widest((key) => (isRouter(key) ? Math.min(width, ROUTER_WIDTH) : width));
-  const grow = (widths: readonly number[], wanted: readonly number[]): number[] => {
-    const lacks = widths.map((width, at) => Math.max(0, wanted[at]! - width));
-    const share = clamp((area.width - sum(widths) - (columns.length - 1) * COLUMN_GAP) / Math.max(1, sum(lacks)), 0, 1);
-    return widths.map((width, at) => Math.floor(width + share * lacks[at]!));
+  const crossGap = ({ gap, ports, track }: Bundle, to: string, from: string): Point[] => {
+    const [start, end] = [startOf(gap) + depths[gap]!, startOf(gap + 1)];
+    const isForward = ports[0].has(from);
+    const pitch = TRACK + clamp(extra / 3 / (lastTracks[gap]! + 1), -TRACK, TRACK);
+    const x = Math.round(start + STUB + extra / 4 + track * pitch);
+    const [first, second] = [ports[0].get(isForward ? from : to)!, ports[1].get(isForward ? to : from)!];
+    const bends = first === second ? [] : [first, second].map((y) => ({ x, y }));
+    const points = [{ x: start, y: first }, ...bends, { x: end, y: second }];
+    return (isForward ? points : points.reverse()).map((point) => ({ ...point, y: area.y + point.y }));
   };
-  return grow(grow(upTo(size.minWidth), widest(widthOf)), upTo(size.width));
+  const pathOf = (stops: readonly string[]): Point[] =>
+    stops.slice(1).flatMap((to, at) => {
+      const bundle = bundles.find(({ from, ports }) => from === stops[at] && ports.some((side) => side.has(to)))!;
+      return crossGap(bundle, to, stops[at]!);
+    });
+  return { boxes, paths: new Map([...arrangement.stops].map(([id, stops]) => [id, pathOf(stops)])), length };
 }
 
-/** Left to right. A column of small cards that is too high continues in the next one, if the width allows that. */
-export function layOutAcross(links: readonly Link[], options: LayoutOptions): Layout {
-  const { area, size } = options;
-  const pitch = size.height + CARD_GAP;
-  const heightOf = (key: string): number =>
-    key === USERS ? USERS_HEIGHT : Math.min(size.height, isRouter(key) ? ROUTER_HEIGHT : Infinity);
-  const breadthOf = ({ id, isLane }: Slot): number => (isLane ? LANE : heightOf(id) + CARD_GAP);
-  const plain = arrange(links, ranksOf(links));
-  const isTooHigh = size.lines < 3 && plain.some((slots) => sum(slots.map(breadthOf)) - CARD_GAP > area.height);
-  const wrapped = isTooHigh && ranksOf(links, Math.max(3, Math.floor(area.height / (pitch + LANE))));
-  const columns = wrapped && widthNeeded(wrapped, size) <= area.width ? arrange(links, wrapped) : plain;
-  const widths = columnWidths(columns.map(cardsIn), options);
-  const ranks = columns.map((slots, at) => ({
-    slots,
-    breadths: slots.map(breadthOf),
-    depth: widths[at]!,
-  }));
-  const gap = Math.min(MAX_COLUMN_GAP, (area.width - sum(ranks.map(({ depth }) => depth))) / (ranks.length - 1));
-  const height = Math.max(0, area.height, ...ranks.map(({ breadths }) => sum(breadths) - CARD_GAP));
-  return { ...route(links, place(ranks, { ...area, height }, gap, pitch)), height };
+/** Left to right. A column that is too high continues in the next one, if the width allows that. */
+function layOutAcross(links: readonly Link[], area: Rect, sizeOf: SizeOf): Layout {
+  const heightOf = (key: string): number => sizeOf(key).height;
+  // A column of two would make the graph harder to read than smaller cards do.
+  const threeCards = 3 * (Math.max(...links.map(({ to }) => heightOf(to))) + 2 * CARD_GAP);
+  const wrapped = wrap(links, Math.max(area.height, threeCards), heightOf);
+  const arrangement = ordered(widthNeeded(wrapped, sizeOf) <= area.width ? wrapped : withLanes(links, ranksOf(links)));
+  const breadths = arrangement.ranks.map((slots) => breadthsOf(slots, heightOf));
+  const depths = grow(
+    columnWidths(arrangement, (key) => sizeOf(key).width),
+    columnWidths(arrangement, (key) => sizeOf(key).roomyWidth),
+    Math.max(0, area.width - widthNeeded(arrangement, sizeOf) - 2 * CARD_GAP * breadths.length),
+  );
+  const height = Math.max(0, area.height, ...breadths.map((rank) => sum(rank) - CARD_GAP));
+  return { ...place({ arrangement, breadths, depths, maxGap: MAX_COLUMN_GAP }, { ...area, height }, false), height };
 }
 
 const swap = ({ x, y, width, height }: Rect): Rect => ({ x: y, y: x, width: height, height: width });
 
 /** Top to bottom. It fits any width, because a full row continues in the next one. */
-export function layOutDown(links: readonly Link[], { area, size }: LayoutOptions): Layout {
-  const rows = arrange(links, ranksOf(links, Math.max(2, Math.floor(area.width / (size.width + CARD_GAP)))));
-  const ranks = rows.map((slots) => {
-    const cards = cardsIn(slots);
-    const lanes = slots.length - cards.length;
-    const lane = Math.min(2 * LANE, area.width / 4 / lanes);
-    const card = Math.min(MAX_ROW_CARD, Math.floor((area.width + CARD_GAP - lanes * lane) / cards.length));
-    const breadths = slots.map(({ id, isLane }) => (isLane ? lane : id === USERS ? 2 * USERS_WIDTH : card));
-    return { slots, breadths, depth: cards.every((key) => key === USERS) ? 20 : size.height };
+function layOutDown(links: readonly Link[], area: Rect, sizeOf: SizeOf): Layout {
+  const arrangement = ordered(wrap(links, area.width, (key) => sizeOf(key).width));
+  const breadths = arrangement.ranks.map((slots) => {
+    const least = breadthsOf(slots, (key) => sizeOf(key).width);
+    const spare = area.width + CARD_GAP - sum(least);
+    // Only a name that fills the whole row is cut.
+    if (spare < 0) return least.map((breadth, at) => (isLane(slots[at]!) ? breadth : breadth + spare));
+    const roomy = breadthsOf(slots, (key) => sizeOf(key).roomyWidth);
+    return grow(least, roomy, spare * 0.7);
   });
-  const depth = sum(ranks.map((rank) => rank.depth));
-  const gaps = Math.max(1, ranks.length - 1);
-  const gap = clamp(Math.floor((area.height - depth) / gaps), MIN_ROW_GAP * (size.lines === 3 ? 2 : 1), MAX_ROW_GAP);
-  const height = Math.max(area.height, depth + gaps * gap);
-  const { boxes, paths } = route(links, place(ranks, swap({ ...area, height }), gap, size.width));
+  const depths = columnWidths(arrangement, (key) => sizeOf(key).height);
+  const { boxes, paths, length } = place({ arrangement, breadths, depths, maxGap: MAX_ROW_GAP }, swap(area), true);
   return {
     boxes: new Map([...boxes].map(([key, box]) => [key, swap(box)])),
     paths: new Map([...paths].map(([id, points]) => [id, points.map(({ x, y }) => ({ x: y, y: x }))])),
-    height,
+    height: Math.max(area.height, length),
   };
+}
+
+/** Lays out linked cards with their calls along an axis. The layout is at least as high as the area. */
+export function layOut(links: readonly Link[], axis: 'x' | 'y', area: Rect, sizeOf: SizeOf): Layout {
+  if (links.length === 0) return { boxes: new Map(), paths: new Map(), height: Math.max(0, area.height) };
+  const inputs = [axis, area, links.map(({ from, to }) => [from, to, sizeOf(from), sizeOf(to)])];
+  return cached(inputs, () => (axis === 'x' ? layOutAcross : layOutDown)(links, area, sizeOf));
 }

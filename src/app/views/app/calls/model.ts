@@ -46,6 +46,7 @@ export interface CallGraph {
 }
 
 export const idOf = ({ from, to }: Link): string => `${from} ${to}`;
+export const touches = ({ from, to }: Link, key: string | undefined): boolean => from === key || to === key;
 export const isRouter = (key: string): boolean => /^(ingresses|gateways)\//.test(key);
 export const fails = ({ state }: Result): boolean => state === 'failing' || state === 'partial';
 export const rowOf = (card: Card | undefined): Row | undefined => (card?.type === 'row' ? card.row : undefined);

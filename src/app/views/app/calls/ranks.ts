@@ -15,8 +15,22 @@ function callOrder(links: readonly Link[]): string[] {
   return order;
 }
 
-/** Gives each linked key a rank after those of its callers. Unlike dagre's rankers, it can limit the keys per rank. */
-export function ranksOf(links: readonly Link[], capacity = Infinity): Map<string, number> {
+/** A workload with this many calls, such as a front end, stays near the users even if a detour also leads to it. */
+const MANY_CALLS = 4;
+
+/** Turns the last link of each such detour around. */
+function withoutDetours(links: readonly Link[]): Link[] {
+  const distances = new Map([[USERS, 0]]);
+  for (const [key, distance] of distances)
+    for (const { from, to } of links) if (from === key && !distances.has(to)) distances.set(to, distance + 1);
+  const isDetour = ({ from, to }: Link): boolean =>
+    distances.get(from)! > distances.get(to)! && links.filter((one) => one.from === to).length >= MANY_CALLS;
+  return links.map((link) => (isDetour(link) ? { from: link.to, to: link.from } : link));
+}
+
+/** Gives each linked key a rank after those of its callers. Unlike dagre's rankers, it can keep ranks to what `fits`. */
+export function ranksOf(all: readonly Link[], fits = (_keys: string[]): boolean => true): Map<string, number> {
+  const links = withoutDetours(all);
   const order = callOrder(links);
   const forward = links.filter(({ from, to }) => order.indexOf(from) < order.indexOf(to));
   const callersOf = (key: string): string[] => forward.flatMap(({ from, to }) => (to === key ? from : []));
@@ -25,17 +39,20 @@ export function ranksOf(links: readonly Link[], capacity = Infinity): Map<string
   for (const key of order.toReversed())
     depths.set(key, Math.max(0, ...calleesOf(key).map((to) => depths.get(to)! + 1)));
   const ranks = new Map<string, number>(order.includes(USERS) ? [[USERS, 0]] : []);
-  const isFull = (rank: number): boolean => [...ranks.values()].filter((one) => one === rank).length >= capacity;
+  const isFull = (rank: number, key: string): boolean => {
+    const keys = [...ranks.keys()].filter((one) => ranks.get(one) === rank);
+    return keys.length > 0 && !fits([...keys, key]);
+  };
   const rest = order.filter((key) => key !== USERS).sort((a, b) => depths.get(b)! - depths.get(a)!);
   for (const key of rest) {
     let rank = Math.max(0, ...callersOf(key).map((from) => ranks.get(from)! + 1));
-    while (isFull(rank)) rank++;
+    while (isFull(rank, key)) rank++;
     ranks.set(key, rank);
   }
   // A workload that nothing calls moves next to its callees.
   for (const key of rest.filter((one) => callersOf(one).length === 0 && depths.get(one)! > 0)) {
     let rank = Math.min(...calleesOf(key).map((to) => ranks.get(to)!)) - 1;
-    while (rank > ranks.get(key)! && isFull(rank)) rank--;
+    while (rank > ranks.get(key)! && isFull(rank, key)) rank--;
     ranks.set(key, rank);
   }
   const used = [...new Set(ranks.values())].sort((a, b) => a - b);

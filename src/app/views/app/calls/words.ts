@@ -5,11 +5,20 @@ import type { Painter } from '../context.ts';
 import { describeRow } from '../draw-row.ts';
 import type { Row } from '../model.ts';
 import { fails, idOf, USERS, type CallGraph, type Card, type Edge } from './model.ts';
+import type { Shared } from './shelves.ts';
+
+/** The keys of the card that is selected, and of the one whose calls stand out: the one pointed at, or else that one. */
+export interface Focus {
+  readonly selected?: string | undefined;
+  readonly highlighted?: string | undefined;
+}
 
 export interface GraphPainter extends Painter {
   readonly graph: CallGraph;
   /** What is left out at the start of names. */
   readonly prefix: string;
+  readonly shared: Shared;
+  readonly focus: Focus;
 }
 
 export interface Status {

@@ -44,7 +44,7 @@ export const diagnosis = {
     path: '{{steps}}.',
     guess: 'The call to {{to}} is a guess, from `{{source}}`.',
     unnoticed:
-      "Real users might get errors. Simulated users don't, because Kubeglass only checks that {{name}} accepts connections. To change that, confirm the dashed call to {{name}} in the App view.",
+      "Real users might get errors. Simulated users don't, because Kubeglass only checks that {{name}} accepts connections. To change that, confirm the guessed call to {{name}} in the App view.",
     change: 'Change the guess',
   },
   sent: { pod: 'A request from {{pod}} failed.', you: 'Your request failed.' },

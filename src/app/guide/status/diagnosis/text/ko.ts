@@ -45,7 +45,7 @@ export const diagnosis: Translation<typeof english> = {
     path: '호출 경로는 {{steps}}입니다.',
     guess: '{{to}} 호출은 `{{source}}`에서 추측한 것입니다.',
     unnoticed:
-      '실제 사용자는 오류를 받을 수 있습니다. Kubeglass는 {{name}}에 연결되는지만 확인하므로 모의 사용자는 오류를 받지 않습니다. 오류가 전달되게 하려면 앱 보기에서 {{name}}에 대한 점선 호출을 확정하세요.',
+      '실제 사용자는 오류를 받을 수 있습니다. Kubeglass는 {{name}}에 연결되는지만 확인하므로 모의 사용자는 오류를 받지 않습니다. 오류가 전달되게 하려면 앱 보기에서 {{name}}에 대한 추정한 호출을 확정하세요.',
     change: '추측 수정',
   },
   sent: { pod: '{{pod}} 파드가 보낸 요청이 실패했습니다.', you: '방금 보낸 요청이 실패했습니다.' },
