@@ -1,8 +1,9 @@
 // One key in etcd, with a document for each of its values.
 import { translate } from '../../i18n/index.ts';
 import type { Rect } from '../drawing/model.ts';
+import { CARD } from '../drawing/parts.ts';
 import type { Sheet } from '../drawing/sheet.ts';
-import { caughtUp, drawDisk, type Keys } from './draw-keys.ts';
+import { caughtUp, drawEtcd, type Keys } from './draw-keys.ts';
 import type { Etcd } from './members.ts';
 import { isCompacted, type KeyHistory, type Version } from './revisions.ts';
 import { mainFieldsOf } from './values.ts';
@@ -66,7 +67,7 @@ function drawCard(sheet: Sheet, keys: Keys, { version, state, revisions, isOpen 
     const fits = (text: string, size: 12 | 15 | 18, mono: boolean): boolean =>
       sheet.widthOf(text, { size, mono, bold: true }) <= at.maxWidth;
     const fill = isReadable ? 'card' : 'well';
-    sheet.shape('document', box, { fill, stroke: paint, strokeWidth: isCurrent ? 2.5 : 1, dashed: !isReadable });
+    sheet.shape('document', box, { fill, stroke: isCurrent ? 'accent' : CARD.stroke, dashed: !isReadable });
     sheet.text(t(`history.${state}`), { ...at, y: box.y + 5, size: 12, bold: true, paint });
     sheet.text(fits(title, 12, false) ? title : revisions, { ...at, y: box.y + 22, size: 12, bold: true });
     if (note) sheet.paragraph(note, { ...at, y: box.y + 56, size: 12, paint: isReadable ? 'accent' : 'ink-soft' });
@@ -94,7 +95,7 @@ export function drawKeyHistory(sheet: Sheet, etcd: Etcd, keys: Keys, box: Rect):
   const cards = all.filter((card) => kept.includes(card));
   const step = Math.min(MOST_CARD, (inner + GAP) / cards.length);
   const center = { x: box.x + box.width / 2, align: 'center', maxWidth: inner } as const;
-  drawDisk(sheet, caughtUp(etcd, keys), box);
+  drawEtcd(sheet, caughtUp(etcd, keys), box);
   sheet.text(history.path, { ...center, y: box.y + 26, size: 15, mono: true, bold: true });
   sheet.say(history.path);
   cards.forEach((card, at) => {

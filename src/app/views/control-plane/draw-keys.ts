@@ -2,16 +2,18 @@ import { Trash2 } from 'lucide-react';
 import { SECOND_US } from '../../../protocol/time.ts';
 import { translate } from '../../i18n/index.ts';
 import { shortNames } from '../../kit/names/short-names.ts';
+import { bottomOf, rightOf } from '../../kit/look/geometry.ts';
 import type { Rect } from '../drawing/model.ts';
+import { across, CARD, drawComponent, NOTE } from '../drawing/parts.ts';
 import type { Sheet } from '../drawing/sheet.ts';
 import { isUp, type Etcd } from './members.ts';
 import { isCompacted, type KeyHistory, type Version } from './revisions.ts';
 import { fieldsOf, labelerOf } from './values.ts';
 
 export const KEY_ROW = 26;
-/** The height of the disk's lid with the column headings, and of its base with the note. */
-export const DISK_TOP = 44;
-export const DISK_BOTTOM = 30;
+/** The height of etcd's header with the column headings, and of the note under the keys. */
+export const KEYS_TOP = 44;
+export const KEYS_BOTTOM = 30;
 const COLUMN = 58;
 const MAX_COLUMN = 96;
 /** A field and its value that have more characters than this are shown without the middle of the path. */
@@ -27,33 +29,16 @@ export interface Keys {
   readonly onSelect: (version: Version) => void;
 }
 
-/** Draws etcd's outline with its name and revision on the lid. */
-export function drawDisk(sheet: Sheet, { members, store, quorum }: Etcd, box: Rect): void {
+/** Draws etcd's card with its revision, which a small card has under its name. */
+export function drawEtcd(sheet: Sheet, { members, store, quorum }: Etcd, box: Rect): void {
   const t = translate('controlPlaneView');
   const absence = members.some(isUp) ? '' : t('etcd.down');
   const summary = store ? t('etcd.summary', { revision: store.revision, keys: store.keys }) : absence;
-  const isDown = quorum === 'lost';
-  sheet.shape('disk', box, { fill: 'card', stroke: isDown ? 'bad-fill' : 'ink-soft', dashed: isDown });
   const target = { kind: 'actor', key: `${(members.find(isUp) ?? members[0])?.machine}/etcd` } as const;
-  const isSmall = box.width < 300;
-  const lid = { ...box, height: isSmall ? box.height : 20 };
-  sheet.thing({ ...lid, name: 'etcd', description: summary, ...(members.length > 0 && { target }) }, () => {
-    const note = { size: 12, paint: store ? 'ink-soft' : 'bad' } as const;
-    const x = box.x + box.width / 2 - (isSmall ? 0 : sheet.widthOf(summary, note) / 2 + 4);
-    // A low disk has room only for its name, under its rim.
-    const isLow = isSmall && box.height < 60;
-    const name = sheet.text('etcd', { x, y: box.y + (isLow ? 19 : 1.5), align: 'center', mono: true, bold: true });
-    if (isLow) return;
-    if (isSmall)
-      sheet.paragraph(summary, {
-        x,
-        y: box.y + 34,
-        align: 'center',
-        maxWidth: box.width - 16,
-        ...note,
-      });
-    else sheet.text(summary, { x: name.x + name.width + 8, y: box.y + 2, ...note });
-  });
+  const thing = { name: 'etcd', description: summary, ...(members.length > 0 && { target }) };
+  const state = quorum === 'lost' ? 'stopped' : 'running';
+  if (box.width >= 300) drawComponent(sheet, 'etcd', box, { state, note: summary, header: thing });
+  else sheet.thing({ ...box, ...thing }, () => drawComponent(sheet, 'etcd', box, { state, detail: summary }));
   sheet.say(`etcd: ${summary}`);
 }
 
@@ -109,11 +94,8 @@ function drawRow(sheet: Sheet, keys: Keys, history: KeyHistory, grid: Grid, y: n
       ? centerOf(grid, revision)
       : grid.x + grid.columns.filter((one) => one < revision).length * grid.step;
   const last = versions.at(-1)!;
-  const ends = [xOf(versions[0]!), last.record ? grid.x + grid.width : xOf(last)];
-  sheet.line(
-    ends.map((x) => ({ x, y: y + KEY_ROW / 2 })),
-    { stroke: 'accent-edge', isGuide: true },
-  );
+  const ends = across(y + KEY_ROW / 2, xOf(versions[0]!), last.record ? rightOf(grid) : xOf(last));
+  sheet.line(ends, { stroke: 'accent-edge', isGuide: true });
   const drawn = versions.filter(({ revision }) => grid.columns.includes(revision));
   for (const version of drawn) {
     const isGone = isCompacted(history, version, grid.compactRevision);
@@ -164,7 +146,7 @@ export function caughtUp(etcd: Etcd, { histories, atUs }: Keys): Etcd {
 /** Draws etcd with a row for each key and a column for each revision. */
 export function drawKeys(sheet: Sheet, etcd: Etcd, keys: Keys, box: Rect): void {
   const t = translate('controlPlaneView');
-  drawDisk(sheet, caughtUp(etcd, keys), box);
+  drawEtcd(sheet, caughtUp(etcd, keys), box);
   const paths = keys.histories.map(({ path }) => path.slice(REGISTRY.length));
   const font = { size: 12, mono: true } as const;
   const longest = Math.max(130, ...paths.map((path) => sheet.widthOf(path, { ...font, bold: true })));
@@ -185,10 +167,10 @@ export function drawKeys(sheet: Sheet, etcd: Etcd, keys: Keys, box: Rect): void 
     compactRevision,
   };
   drawColumns(sheet, grid, keys.selected);
-  const soft = { x: box.x + 10, size: 12, paint: 'ink-soft' } as const;
+  const soft = { x: box.x + 10, ...NOTE };
   sheet.text(t('etcd.keyColumn'), { ...soft, y: area.y + 2, maxWidth: nameWidth });
   keys.histories.forEach((history, at) => {
-    const y = box.y + DISK_TOP + at * KEY_ROW;
+    const y = box.y + KEYS_TOP + at * KEY_ROW;
     const exists = history.versions.at(-1)!.record !== null;
     const label = { x: box.x + 6, y, width: nameWidth + 8, height: KEY_ROW, name: history.path };
     sheet.thing({ ...label, ...(exists && { target: { kind: 'object', key: history.key } }) }, () => {
@@ -208,13 +190,7 @@ export function drawKeys(sheet: Sheet, etcd: Etcd, keys: Keys, box: Rect): void 
     compactRevision > 0
       ? t('etcd.compactedUpTo', { revision: compactRevision })
       : t(paths.length > 0 ? 'etcd.hint' : 'etcd.none');
-  sheet.text(note, {
-    ...soft,
-    x: box.x + box.width / 2,
-    align: 'center',
-    y: box.y + box.height - 24,
-    maxWidth: box.width - 24,
-  });
+  sheet.text(note, { ...soft, y: bottomOf(box) - 24, maxWidth: box.width - 20 });
   sheet.say(note);
 }
 
@@ -246,7 +222,7 @@ export function drawValue(sheet: Sheet, etcd: Etcd, { histories, selected }: Key
     .slice(0, Math.floor((box.height - 32) / 17));
   const description = gone || lines.map(({ text }) => text.trim()).join(', ');
   sheet.thing({ ...box, name: title, description }, () => {
-    sheet.shape('document', box, { fill: 'card', stroke: gone ? 'ink-soft' : 'accent', dashed: gone !== '' });
+    sheet.shape('document', box, { ...CARD, dashed: gone !== '' });
     const at = { x: box.x + 10, maxWidth: box.width - 20, size: 12 } as const;
     sheet.text(title, { ...at, y: box.y + 6, bold: true });
     if (gone) sheet.paragraph(gone, { ...at, y: box.y + 28, paint: 'ink-soft' });

@@ -1,35 +1,36 @@
-import { Check, Crown, Hourglass, Pause, PowerOff, Users, X, type LucideIcon } from 'lucide-react';
+import { Crown, Database } from 'lucide-react';
 import { translate } from '../../i18n/index.ts';
 import { hasLostLease } from '../../kit/failures/lost-lease.ts';
 import { shortNames } from '../../kit/names/short-names.ts';
-import type { Tone } from '../../ui/index.ts';
-import type { Rect } from '../drawing/model.ts';
-import { drawNodeHeader, HEADER_HEIGHT } from '../drawing/parts.ts';
+import { componentIcon } from '../../kit/look/component-icons.ts';
+import { rightOf } from '../../kit/look/geometry.ts';
+import type { Paint, Point, Rect } from '../drawing/model.ts';
+import { ARROW, CARD, down, drawComponent, drawNode, HEADER_HEIGHT, NOTE } from '../drawing/parts.ts';
 import type { Sheet } from '../drawing/sheet.ts';
 import type { Snapshot } from '../drawing/snapshot.ts';
 import { conditionOf, isUp, leaseOf, type Etcd, type Member } from './members.ts';
 
-const LOOKS: Readonly<Record<Member['state'], readonly [LucideIcon, Tone]>> = {
-  leader: [Crown, 'ok'],
-  follower: [Users, 'ok'],
-  learner: [Users, 'wait'],
-  alone: [Hourglass, 'wait'],
-  stopped: [X, 'bad'],
-  frozen: [Pause, 'bad'],
-  off: [PowerOff, 'bad'],
+const PAINTS: Readonly<Record<Member['state'], Paint>> = {
+  leader: 'accent',
+  follower: 'ink-soft',
+  learner: 'wait',
+  alone: 'wait',
+  stopped: 'bad',
+  frozen: 'bad',
+  off: 'bad',
 };
 const COMPONENTS = ['kube-apiserver', 'kube-scheduler', 'kube-controller-manager'];
-const MEMBER_HEIGHT = 84;
+const MEMBER_HEIGHT = 66;
 const ROW = 22;
 /** A leader renews its Lease every 2 s, so the time that is left matters only below this, in seconds. */
 const OVERDUE_SECONDS = 10;
 
-/** Draws one seat for each vote, filled for a running member, with a mark after the majority. Returns its bottom. */
+/** Draws one seat for each vote, taken by a running member, with a mark after the majority. Returns its bottom. */
 export function drawQuorum(sheet: Sheet, { up, total, needed, quorum }: Etcd, y: number): number {
   const t = translate('controlPlaneView');
   const tone = quorum === 'held' ? 'ok' : quorum === 'lost' ? 'bad' : 'wait';
   const [verdict, count] = [t(`quorum.${quorum}`), t('quorum.count', { up, total, needed })];
-  const seat = Math.min(30, Math.round(sheet.room.width / 27));
+  const seat = Math.min(24, Math.round(sheet.room.width / 27));
   const seatsWidth = total * (seat + 4) + 6;
   const maxWidth = sheet.room.width - seatsWidth - 26;
   const width = Math.min(
@@ -39,15 +40,13 @@ export function drawQuorum(sheet: Sheet, { up, total, needed, quorum }: Etcd, y:
   const box = { x: 0, y, width: sheet.room.width, height: 42 };
   const x = (box.width - width - seatsWidth - 10) / 2;
   sheet.thing({ ...box, name: t('quorum.name'), description: `${verdict}. ${count}` }, () => {
-    sheet.shape('box', box, { fill: `${tone}-soft` });
+    if (tone !== 'ok') sheet.shape('box', box, { fill: `${tone}-soft` });
     for (let at = 0; at < total; at++) {
-      const place = { x: x + at * (seat + 4) + (at < needed ? 0 : 6), y: y + 10, width: seat, height: 22 };
-      sheet.shape('disk', place, at < up ? { fill: `${tone}-fill`, stroke: tone } : { stroke: tone, dashed: true });
+      const place = { x: x + at * (seat + 4) + (at < needed ? 0 : 6), y: y + 21 - seat / 2 };
+      if (at < up) sheet.icon(Database, place, seat, tone);
+      else sheet.shape('box', { ...place, width: seat, height: seat }, { stroke: tone, dashed: true, radius: 5 });
     }
-    sheet.line(
-      [4, 38].map((down) => ({ x: x + needed * (seat + 4) + 1, y: y + down })),
-      { stroke: 'ink', strokeWidth: 2 },
-    );
+    sheet.line(down(x + needed * (seat + 4) + 1, y + 4, y + 38), { stroke: 'ink', strokeWidth: 2 });
     const size = sheet.widthOf(verdict, { bold: true, size: 15 }) > maxWidth ? 12 : 15;
     sheet.text(verdict, { x: x + seatsWidth + 10, y: y + 3, maxWidth, size, bold: true, paint: tone });
     sheet.text(count, { x: x + seatsWidth + 10, y: y + 23, maxWidth, size: 12 });
@@ -56,28 +55,26 @@ export function drawQuorum(sheet: Sheet, { up, total, needed, quorum }: Etcd, y:
   return y + box.height;
 }
 
+/** Draws a state, which has a crown if it's a leader's. Returns where it starts. */
+function drawState(sheet: Sheet, text: string, paint: Paint, { x, y }: Point, align: 'start' | 'end'): number {
+  const crown = paint === 'accent' ? 17 : 0;
+  const look = { size: 12, bold: paint !== 'ink-soft', paint, align } as const;
+  const left = sheet.text(text, { x: align === 'start' ? x + crown : x, y, ...look }).x - crown;
+  if (crown > 0) sheet.icon(Crown, { x: left, y: y + 1 }, 14, paint);
+  return left;
+}
+
 function drawMember(sheet: Sheet, member: Member, label: string, box: Rect): void {
   const t = translate('controlPlaneView');
-  const [icon, tone] = LOOKS[member.state];
   const state = t(`member.${member.state}`);
   const revision = member.revision === undefined ? '' : t('member.revision', { revision: member.revision });
   const description = [state, revision].filter(Boolean).join(', ');
   const name = member.machine.startsWith('etcd') ? member.machine : `etcd (${member.machine})`;
   sheet.thing({ ...box, name, description, target: { kind: 'actor', key: `${member.machine}/etcd` } }, () => {
-    const isLeader = member.state === 'leader';
-    const style = isUp(member)
-      ? ({ fill: 'card', stroke: isLeader ? 'accent' : 'ink-soft', strokeWidth: isLeader ? 2.5 : 1.5 } as const)
-      : ({ fill: 'bad-soft', stroke: 'bad-fill', dashed: true } as const);
-    sheet.shape('disk', box, style);
-    const text = { x: box.x + box.width / 2, align: 'center', maxWidth: box.width - 2, size: 12 } as const;
-    sheet.text(label, { ...text, y: box.y + 2, mono: true, bold: true });
-    sheet.icon(icon, { x: text.x - 10, y: box.y + 23 }, 20, isLeader ? 'accent' : tone);
-    sheet.text(state, { ...text, y: box.y + 44, bold: true, paint: isLeader ? 'accent' : tone });
-    sheet.text(box.width < 96 ? String(member.revision ?? '') : revision, {
-      ...text,
-      y: box.y + 60,
-      paint: 'ink-soft',
-    });
+    const x = box.x + (box.width < 96 ? 4 : 8);
+    drawComponent(sheet, 'etcd', box, { label, state: isUp(member) ? 'running' : 'stopped' });
+    drawState(sheet, state, PAINTS[member.state], { x, y: box.y + 26 }, 'start');
+    sheet.text(box.width < 96 ? String(member.revision ?? '') : revision, { x, y: box.y + 44, ...NOTE });
   });
   sheet.say(`${name}: ${description}`);
 }
@@ -89,7 +86,7 @@ function drawSwitch(sheet: Sheet, member: Member, under: Rect, onToggle: (member
   sheet.thing(
     { ...box, name: t(`member.${verb}Named`, { name: member.machine }), onPress: () => onToggle(member) },
     () => {
-      sheet.shape('box', box, { fill: 'card', stroke: 'edge-strong', strokeWidth: 1, radius: 7 });
+      sheet.shape('box', box, { ...CARD, radius: 7 });
       sheet.text(t(`member.${verb}`), { x: box.x + 28, y: box.y + 4, align: 'center', size: 12, bold: true });
     },
   );
@@ -98,7 +95,7 @@ function drawSwitch(sheet: Sheet, member: Member, under: Rect, onToggle: (member
 const labelsOf = (sheet: Sheet, members: readonly Member[], width: number) =>
   shortNames(
     members.map(({ machine }) => machine),
-    (text) => sheet.widthOf(text, { size: 12, mono: true, bold: true }) <= width - 12,
+    (text) => sheet.widthOf(text, { bold: true }) <= width - 10,
   );
 
 /** Draws etcd's members, with an arrow from the leader to each member that follows it. Returns their bottom. */
@@ -112,13 +109,7 @@ export function drawMembers(sheet: Sheet, { members }: Etcd, top: number, onTogg
     const leader = members.findIndex(({ machine, state }) => machine === member.leader && state === 'leader');
     if (leader >= 0 && leader !== at && isUp(member)) {
       const [from, to] = [boxes[leader]!.x + width / 2, boxes[at]!.x + width / 2];
-      const points = [
-        { x: from, y: top + 20 },
-        { x: from, y: top + 6 },
-        { x: to, y: top + 6 },
-        { x: to, y: top + 19 },
-      ];
-      sheet.line(points, { stroke: 'accent', strokeWidth: 2, arrow: true, flows: true });
+      sheet.line([...down(from, top + 20, top + 6), ...down(to, top + 6, top + 19)], { ...ARROW, flows: true });
     }
     drawMember(sheet, member, labels.get(member.machine)!, boxes[at]!);
     if (onToggle) drawSwitch(sheet, member, boxes[at]!, onToggle);
@@ -129,7 +120,7 @@ export function drawMembers(sheet: Sheet, { members }: Etcd, top: number, onTogg
 /** Draws etcd's members in a low row, each with the revision that it has applied. Returns their bottom. */
 export function drawMemberRevisions(sheet: Sheet, { members }: Etcd, under: Rect): number {
   const t = translate('controlPlaneView');
-  const [step, top, height] = [under.width / members.length, under.y + under.height, 56];
+  const [step, top, height] = [under.width / members.length, under.y + under.height, 44];
   const width = Math.min(130, step - 6);
   const labels = labelsOf(sheet, members, width);
   members.forEach((member, at) => {
@@ -138,69 +129,47 @@ export function drawMemberRevisions(sheet: Sheet, { members }: Etcd, under: Rect
     const box = { x: x - width / 2, y: top + 4, width, height };
     const hasRevision = isUp(member) && revision !== undefined;
     const description = hasRevision ? t('member.revision', { revision }) : t(`member.${state}`);
-    sheet.thing({ ...box, name: machine, description, target: { kind: 'actor', key: `${machine}/etcd` } }, () => {
-      const text = { x, align: 'center', maxWidth: width - 2, size: 12 } as const;
-      sheet.shape('disk', box, { fill: 'card', stroke: isUp(member) ? 'ink-soft' : 'bad-fill', dashed: !isUp(member) });
-      sheet.text(labels.get(machine)!, { ...text, y: box.y + 19, mono: true, bold: true });
-      sheet.text(hasRevision && width < 96 ? String(revision) : description, { ...text, y: box.y + 35 });
-    });
+    const detail = hasRevision && width < 96 ? String(revision) : description;
+    sheet.thing({ ...box, name: machine, description, target: { kind: 'actor', key: `${machine}/etcd` } }, () =>
+      drawComponent(sheet, 'etcd', box, {
+        label: labels.get(machine)!,
+        detail,
+        state: isUp(member) ? 'running' : 'stopped',
+      }),
+    );
     sheet.say(`${machine}: ${description}`);
   });
   return top + 4 + height;
 }
 
-function statusOf(
-  { world, marks, atUs }: Snapshot,
-  etcd: Etcd,
-  machine: string,
-  component: string,
-): [string, LucideIcon, Tone] {
+function statusOf({ world, marks, atUs }: Snapshot, etcd: Etcd, machine: string, component: string): [string, Paint] {
   const t = translate('controlPlaneView');
   const actor = world.get('actors', `${machine}/${component}`);
   const condition = conditionOf(world, machine, actor);
-  if (condition === 'stopped' && hasLostLease(actor, marks)) return [t('member.lostLease'), Hourglass, 'wait'];
+  if (condition === 'stopped' && hasLostLease(actor, marks)) return [t('member.lostLease'), 'wait'];
   const lease = leaseOf(world, component, atUs);
   const seconds = lease?.holder === machine ? lease.seconds : undefined;
   if (condition !== 'running')
-    return [
-      seconds !== undefined && seconds > 0 ? t('member.lease', { seconds }) : t(`member.${condition}`),
-      ...LOOKS[condition],
-    ];
+    return [seconds !== undefined && seconds > 0 ? t('member.lease', { seconds }) : t(`member.${condition}`), 'bad'];
   if (component === 'kube-apiserver')
-    return etcd.quorum === 'lost' ? [t('member.noEtcd'), Hourglass, 'wait'] : [t('member.running'), Check, 'ok'];
-  if (seconds === undefined) return [t('member.standby'), Hourglass, 'done'];
-  if (seconds <= 0) return [t('member.expired'), Hourglass, 'wait'];
-  return seconds < OVERDUE_SECONDS
-    ? [t('member.lease', { seconds }), Crown, 'wait']
-    : [t('member.leader'), Crown, 'ok'];
+    return etcd.quorum === 'lost' ? [t('member.noEtcd'), 'wait'] : [t('member.running'), 'ink-soft'];
+  if (seconds === undefined) return [t('member.standby'), 'ink-soft'];
+  if (seconds <= 0) return [t('member.expired'), 'wait'];
+  return seconds < OVERDUE_SECONDS ? [t('member.lease', { seconds }), 'wait'] : [t('member.leader'), 'accent'];
 }
 
 function drawMachine(sheet: Sheet, snapshot: Snapshot, etcd: Etcd, machine: string, box: Rect): void {
-  sheet.shape('box', box, { fill: 'card', stroke: 'edge-strong', radius: 7 });
-  drawNodeHeader(sheet, snapshot.world, machine, box, etcd.quorum === 'lost' ? { note: '' } : {});
+  drawNode(sheet, snapshot.world, machine, box, etcd.quorum === 'lost' ? { note: '' } : {});
   COMPONENTS.forEach((component, at) => {
     const row = { x: box.x + 2, y: box.y + HEADER_HEIGHT + 2 + at * ROW, width: box.width - 4, height: ROW };
-    const [status, icon, tone] = statusOf(snapshot, etcd, machine, component);
-    const isLeader = icon === Crown;
-    sheet.thing(
-      { ...row, name: component, description: status, target: { kind: 'actor', key: `${machine}/${component}` } },
-      () => {
-        if (isLeader) sheet.shape('box', row, { stroke: 'accent', strokeWidth: 1, radius: 5 });
-        const paint = isLeader && tone === 'ok' ? 'accent' : tone === 'done' ? 'ink-soft' : tone;
-        sheet.icon(icon, { x: row.x + 5, y: row.y + 4 }, 14, paint);
-        const right = sheet.text(status, {
-          x: row.x + row.width - 5,
-          y: row.y + 3,
-          align: 'end',
-          size: 12,
-          bold: isLeader,
-          paint,
-        });
-        const isWide = row.width >= 330;
-        const name = { x: row.x + 24, y: row.y + 3, size: 12, mono: isWide, maxWidth: right.x - row.x - 28 } as const;
-        sheet.text(isWide ? component : component.replace('kube-', ''), name);
-      },
-    );
+    const [status, paint] = statusOf(snapshot, etcd, machine, component);
+    const target = { kind: 'actor', key: `${machine}/${component}` } as const;
+    sheet.thing({ ...row, name: component, description: status, target }, () => {
+      const end = drawState(sheet, status, paint, { x: rightOf(row) - 6, y: row.y + 3 }, 'end');
+      const name = row.width >= 330 ? component : component.replace('kube-', '');
+      sheet.icon(componentIcon(component), { x: row.x + 6, y: row.y + 4 }, 14, paint === 'bad' ? paint : 'accent');
+      sheet.text(name, { x: row.x + 25, y: row.y + 3, size: 12, maxWidth: end - row.x - 28 });
+    });
     sheet.say(`${machine}, ${component}: ${status}`);
   });
 }

@@ -2,17 +2,17 @@ import { User } from 'lucide-react';
 import type { GrantReport, RequestReport, WebhookReport } from '../../../protocol/index.ts';
 import { translate } from '../../i18n/index.ts';
 import type { Rect } from '../drawing/model.ts';
-import { drawBadge } from '../drawing/parts.ts';
+import { across, CARD, drawBadge } from '../drawing/parts.ts';
 import { Sheet } from '../drawing/sheet.ts';
 import { hasFailed } from './request.ts';
 
 const GRANT_HEIGHT = 56;
-const ARROW = 18;
+const LINK = 18;
 
 /** Draws a binding or a role as a document. Without a kind, it's the empty place where one is missing. */
 function drawDocument(sheet: Sheet, box: Rect, [kind, name, rules]: readonly [string, string, string?]): void {
   sheet.thing({ ...box, name: `${kind} ${name}`.trim(), description: rules ?? '' }, () => {
-    sheet.shape('document', box, kind ? { fill: 'card', stroke: 'done-fill' } : { stroke: 'bad-fill', dashed: true });
+    sheet.shape('document', box, kind ? CARD : { stroke: 'bad-fill', dashed: true });
     const text = { x: box.x + 7, maxWidth: box.width - 16, size: 12 } as const;
     sheet.text(kind, { ...text, y: box.y + 2, paint: 'ink-soft' });
     sheet.text(name, { ...text, y: box.y + 17, bold: true, mono: kind !== '', paint: kind ? 'ink' : 'bad' });
@@ -24,7 +24,7 @@ function drawDocument(sheet: Sheet, box: Rect, [kind, name, rules]: readonly [st
 function drawChain(sheet: Sheet, { user, grants }: RequestReport, { x, y, width }: Omit<Rect, 'height'>): number {
   const t = translate('controlPlaneView');
   const userWidth = Math.min(110, width * 0.2);
-  const rest = Math.min(420, width - userWidth - 2 * ARROW);
+  const rest = Math.min(420, width - userWidth - 2 * LINK);
   sheet.thing({ x, y, width: userWidth, height: 52, name: `${t('rbac.user')} ${user}` }, () => {
     sheet.icon(User, { x: x + userWidth / 2 - 14, y: y + 2 }, 28, 'accent');
     const name = user.slice(user.lastIndexOf(':') + 1);
@@ -32,8 +32,8 @@ function drawChain(sheet: Sheet, { user, grants }: RequestReport, { x, y, width 
   });
   const rows: readonly (GrantReport | undefined)[] = grants.length > 0 ? grants : [undefined];
   rows.forEach((grant, at) => {
-    const binding = { x: x + userWidth + ARROW, y: y + at * GRANT_HEIGHT, width: rest * 0.45, height: 51 };
-    const role = { ...binding, x: binding.x + binding.width + ARROW, width: rest * 0.55 };
+    const binding = { x: x + userWidth + LINK, y: y + at * GRANT_HEIGHT, width: rest * 0.45, height: 51 };
+    const role = { ...binding, x: binding.x + binding.width + LINK, width: rest * 0.55 };
     const style = { stroke: grant ? 'accent' : 'bad-fill', dashed: !grant, arrow: true } as const;
     sheet.line(
       [
@@ -42,13 +42,7 @@ function drawChain(sheet: Sheet, { user, grants }: RequestReport, { x, y, width 
       ],
       style,
     );
-    sheet.line(
-      [
-        { x: role.x - ARROW, y: role.y + 24 },
-        { x: role.x - 1, y: role.y + 24 },
-      ],
-      style,
-    );
+    sheet.line(across(role.y + 24, role.x - LINK, role.x - 1), style);
     drawDocument(sheet, binding, grant ? [grant.binding.kind, grant.binding.name] : ['', t('rbac.noBinding')]);
     const rules = grant?.rules?.join('; ') ?? t('rbac.missing');
     drawDocument(sheet, role, grant ? [grant.role.kind, grant.role.name, rules] : ['', t('rbac.noRole')]);
@@ -66,14 +60,12 @@ function drawWebhook(sheet: Sheet, webhook: WebhookReport, { x, y, width }: Omit
   const t = translate('controlPlaneView');
   const { stage, name, target, failurePolicy, timeoutSeconds: seconds, outcome } = webhook;
   const isFailed = outcome !== 'allowed' && outcome !== 'waiting';
-  const hook = { x, y, width: Math.min(230, (width - ARROW) * 0.56), height: 51 };
-  const server = { ...hook, x: x + hook.width + ARROW, width: Math.min(200, width - ARROW - hook.width) };
+  const stroke = isFailed ? 'bad-fill' : 'accent';
+  const hook = { x, y, width: Math.min(230, (width - LINK) * 0.56), height: 51 };
+  const server = { ...hook, x: x + hook.width + LINK, width: Math.min(200, width - LINK - hook.width) };
   const [, namespace, service] = /^services\/(.*)\/(.*)$/.exec(target) ?? [];
   drawDocument(sheet, hook, [t(`webhook.${stage}`), name, `failurePolicy: ${failurePolicy}`]);
-  sheet.line(
-    [server.x - ARROW, server.x - 1].map((at) => ({ x: at, y: y + 24 })),
-    { stroke: isFailed ? 'bad-fill' : 'accent', dashed: isFailed, arrow: true },
-  );
+  sheet.line(across(y + 24, server.x - LINK, server.x - 1), { stroke, dashed: isFailed, arrow: true });
   drawDocument(sheet, server, service ? ['Service', service, `-n ${namespace}`] : ['URL', target]);
   const result = t(`webhook.${outcome}`, { seconds });
   const isSkipped = isFailed && failurePolicy === 'Ignore';
@@ -141,11 +133,7 @@ export function drawReason(sheet: Sheet, report: RequestReport, card: Omit<Rect,
   };
   // The card is behind its content, so a first pass on another sheet measures that.
   const bottom = drawContent(new Sheet(sheet.room)) + 8;
-  sheet.shape(
-    'box',
-    { ...card, height: bottom - card.y },
-    { fill: 'card', stroke: hasFailed(report) ? 'bad-fill' : 'edge' },
-  );
+  sheet.shape('box', { ...card, height: bottom - card.y }, hasFailed(report) ? { ...CARD, stroke: 'bad-fill' } : CARD);
   drawContent(sheet);
   return bottom;
 }

@@ -12,8 +12,8 @@ import {
 import type { RequestReport, RequestStage } from '../../../protocol/index.ts';
 import { translate } from '../../i18n/index.ts';
 import type { Tone } from '../../ui/index.ts';
-import type { Paint, Point, Rect } from '../drawing/model.ts';
-import { badgeWidth, drawBadge } from '../drawing/parts.ts';
+import type { Font, Paint, Point, Rect, Thing } from '../drawing/model.ts';
+import { ARROW, badgeWidth, down, drawBadge, drawComponent, IDLE } from '../drawing/parts.ts';
 import type { Sheet } from '../drawing/sheet.ts';
 import { hasFailed, isRead, STAGES, stageState, type LatestRequest, type StageState } from './request.ts';
 
@@ -24,13 +24,8 @@ const ICONS: Readonly<Record<RequestStage, LucideIcon>> = {
   validation: ListChecks,
   validating: ShieldCheck,
 };
-const INKS: Readonly<Record<StageState, Paint>> = {
-  passed: 'ok',
-  refused: 'bad',
-  skipped: 'ink-soft',
-  unreached: 'ink-soft',
-  idle: 'ink-soft',
-};
+const INKS: Readonly<Partial<Record<StageState, Paint>>> = { passed: 'ok', refused: 'bad' };
+const SERVER = 'kube-apiserver';
 const COMMAND_HEIGHT = 26;
 const TITLE_HEIGHT = 31;
 const ROW_HEIGHT = 25;
@@ -88,12 +83,18 @@ function drawGate(sheet: Sheet, stage: RequestStage, state: StageState, { x, y }
   );
   const isLarge = size > 30;
   const icon = isLarge || !tone ? ICONS[stage] : tone === 'ok' ? Check : X;
-  sheet.icon(icon, { x: x - size * 0.28, y: y - size * 0.28 }, size * 0.56, INKS[state]);
+  sheet.icon(icon, { x: x - size * 0.28, y: y - size * 0.28 }, size * 0.56, INKS[state] ?? 'ink-soft');
   if (!tone || !isLarge) return;
   const corner = { x: x + size / 2 - 11, y: y + size / 2 - 14 };
   sheet.shape('pill', { ...corner, width: 16, height: 16 }, { fill: tone });
   sheet.icon(tone === 'ok' ? Check : X, { x: corner.x + 2, y: corner.y + 2 }, 12, 'card');
 }
+
+/** A gate already shows that it was passed, so only a refusal's words stand out. */
+const resultLook = (state: StageState): Font & { readonly paint: Paint } =>
+  state === 'refused'
+    ? { size: 12, bold: true, paint: 'bad' }
+    : { size: 12, paint: state === 'passed' ? 'ink' : 'ink-soft' };
 
 function explained(sheet: Sheet, report: RequestReport | undefined, stage: RequestStage, box: Rect, draw: () => void) {
   const t = translate('controlPlaneView');
@@ -136,8 +137,7 @@ function drawAcross(sheet: Sheet, report: RequestReport | undefined, area: Rect,
       });
       if (hasQuestions) sheet.text(t(`question.${stage}`), { ...text, y: area.y + 17, size: 12, paint: 'ink-soft' });
       drawGate(sheet, stage, state, centers[at]!, 36);
-      const bold = state === 'passed' || state === 'refused';
-      sheet.text(resultOf(report, stage), { ...text, y: y + 21, size: 12, bold, paint: INKS[state] });
+      sheet.text(resultOf(report, stage), { ...text, y: y + 21, ...resultLook(state) });
     });
   });
   if (!report) return;
@@ -160,7 +160,7 @@ function drawDown(sheet: Sheet, report: RequestReport | undefined, area: Rect): 
       drawGate(sheet, stage, state, centers[at]!, 20);
       const name = sheet.text(t(`stage.${stage}`), { x: x + 18, y: box.y + 4, bold: true });
       const result = { x: box.x + box.width - 6, y: box.y + 5, maxWidth: box.width - name.width - 52 };
-      sheet.text(resultOf(report, stage), { ...result, align: 'end', size: 12, bold: true, paint: INKS[state] });
+      sheet.text(resultOf(report, stage), { ...result, align: 'end', ...resultLook(state) });
     });
   });
 }
@@ -168,32 +168,25 @@ function drawDown(sheet: Sheet, report: RequestReport | undefined, area: Rect): 
 /** How much of the stages to draw: small marks in the title, a list, gates, or gates with a description of each check. */
 export type Detail = 'folded' | 'list' | 'gates' | 'questions';
 
-function drawTitle(sheet: Sheet, request: LatestRequest, box: Rect, detail: Detail): void {
+const serverThing = ({ server }: LatestRequest): Pick<Thing, 'name' | 'target'> => ({
+  name: SERVER,
+  ...(server && { target: { kind: 'actor', key: server.id } }),
+});
+
+/** Draws the API server's card, with the request and its outcome in the header. */
+function drawCard(sheet: Sheet, request: LatestRequest, box: Rect, detail: Detail): void {
   const { report, server } = request;
   const [outcome, tone] = outcomeOf(request);
   const action = report
     ? `${report.verb} ${[report.resource, report.name, report.subresource].filter(Boolean).join('/')}`
     : '';
   const y = box.y + 6;
-  const target = server && ({ kind: 'actor', key: server.id } as const);
-  const width = sheet.widthOf('kube-apiserver', { mono: true, bold: true }) + 16;
-  sheet.thing(
-    {
-      x: 5,
-      y: box.y + 3,
-      width: width - 6,
-      height: 24,
-      name: 'kube-apiserver',
-      description: outcome,
-      ...(target && { target }),
-    },
-    () => {
-      sheet.text('kube-apiserver', { x: 10, y, mono: true, bold: true, paint: 'accent' });
-    },
-  );
+  const width = sheet.widthOf(SERVER, { bold: true }) + 32;
+  const state = server?.state !== 'running' ? 'stopped' : detail === 'folded' ? 'running' : 'subject';
+  drawComponent(sheet, SERVER, box, { state, header: { ...serverThing(request), description: outcome, width } });
   const right = box.width - badgeWidth(sheet, outcome, tone) - 16;
   drawBadge(sheet, outcome, tone, { x: box.width - 8, y: y - 1, align: 'end' });
-  const marksWidth = detail === 'folded' && right - width > 130 ? STAGES.length * 24 : 0;
+  const marksWidth = detail === 'folded' && right - width > 120 ? STAGES.length * 24 : 0;
   if (marksWidth > 0)
     STAGES.forEach((stage, at) => {
       const mark = { x: right - marksWidth + at * 24, y: y - 1, width: 20, height: 20 };
@@ -202,8 +195,8 @@ function drawTitle(sheet: Sheet, request: LatestRequest, box: Rect, detail: Deta
       );
     });
   const maxWidth = right - marksWidth - width - 16;
-  if (maxWidth > 100) sheet.text(action, { x: width + 10, y: y + 1, maxWidth, mono: true, size: 12 });
-  sheet.say(`kube-apiserver: ${[action, outcome].filter(Boolean).join(', ')}`);
+  if (maxWidth > 100) sheet.text(action, { x: width + 10, y, maxWidth, mono: true, size: 12 });
+  sheet.say(`${SERVER}: ${[action, outcome].filter(Boolean).join(', ')}`);
 }
 
 /** Draws the API server with the request on its way through the stages. Returns its bottom. */
@@ -211,17 +204,8 @@ export function drawServer(sheet: Sheet, request: LatestRequest, top: number, de
   const { width } = sheet.room;
   const body = { folded: 0, list: STAGES.length * ROW_HEIGHT, gates: 80, questions: 98 }[detail];
   const box = { x: 0, y: top + 8, width, height: TITLE_HEIGHT + body + 3 };
-  const isRunning = request.server?.state === 'running';
-  if (request.line)
-    sheet.line(
-      [
-        { x: 22, y: top },
-        { x: 22, y: box.y },
-      ],
-      { stroke: 'accent', strokeWidth: 2 },
-    );
-  sheet.shape('box', box, isRunning ? { fill: 'card', stroke: 'accent' } : { stroke: 'bad-fill', dashed: true });
-  drawTitle(sheet, request, box, detail);
+  if (request.line) sheet.line(down(22, top, box.y));
+  drawCard(sheet, request, box, detail);
   const area = { x: 4, y: box.y + TITLE_HEIGHT, width: width - 8, height: body };
   if (detail === 'list') drawDown(sheet, request.report, area);
   else if (detail !== 'folded') drawAcross(sheet, request.report, area, detail === 'questions');
@@ -231,10 +215,10 @@ export function drawServer(sheet: Sheet, request: LatestRequest, top: number, de
 /** Draws what the request did in etcd, on the link between the two. */
 export function drawStorageLink(sheet: Sheet, { report }: LatestRequest, from: Point, length: number): void {
   const t = translate('controlPlaneView');
-  const points = [from, { x: from.x, y: from.y + length }];
+  const points = down(from.x, from.y, from.y + length);
   const isUsed = report?.code !== undefined && !hasFailed(report) && !report.isDryRun;
-  if (isUsed) sheet.line(isRead(report) ? points.reverse() : points, { stroke: 'accent', strokeWidth: 2, arrow: true });
-  else sheet.line(points, { stroke: 'wire', dashed: true });
+  if (isUsed) sheet.line(isRead(report) ? points.reverse() : points, ARROW);
+  else sheet.line(points, IDLE);
   if (report?.code === undefined || (report.code >= 500 && !report.refusedAt)) return;
   const what = isUsed ? (isRead(report) ? 'read' : 'write') : hasFailed(report) ? 'nothing' : 'dryRun';
   const at = { x: from.x + 10, y: from.y + (length - 18) / 2 };
@@ -243,13 +227,9 @@ export function drawStorageLink(sheet: Sheet, { report }: LatestRequest, from: P
 }
 
 /** Draws the API server without a request, at the top. Returns the bottom. */
-export function drawServerName(sheet: Sheet, { server }: LatestRequest): number {
-  const [name, x] = ['kube-apiserver', sheet.room.width / 2];
-  const box = { x: x - 80, y: 1, width: 160, height: 28 };
-  const isUp = server?.state === 'running';
-  sheet.thing({ ...box, name, ...(server && { target: { kind: 'actor', key: server.id } }) }, () => {
-    sheet.shape('box', box, { fill: 'card', stroke: isUp ? 'accent' : 'bad-fill', dashed: !isUp });
-    sheet.text(name, { x, y: 6, align: 'center', mono: true, bold: true, paint: isUp ? 'accent' : 'bad' });
-  });
+export function drawServerName(sheet: Sheet, request: LatestRequest): number {
+  const box = { x: sheet.room.width / 2 - 72, y: 1, width: 144, height: 28 };
+  const state = request.server?.state === 'running' ? 'running' : 'stopped';
+  sheet.thing({ ...box, ...serverThing(request) }, () => drawComponent(sheet, SERVER, box, { state }));
   return box.y + box.height;
 }

@@ -1,14 +1,16 @@
-import { ArrowUpDown, Bell, Eye } from 'lucide-react';
+import { ArrowUpDown } from 'lucide-react';
 import type { MessageRecord } from '../../../protocol/index.ts';
 import { SECOND_US } from '../../../protocol/time.ts';
 import { translate } from '../../i18n/index.ts';
+import { rightOf } from '../../kit/look/geometry.ts';
 import type { Rect } from '../drawing/model.ts';
+import { across, ARROW, drawComponent, NOTE } from '../drawing/parts.ts';
 import type { Sheet } from '../drawing/sheet.ts';
 import type { Snapshot } from '../drawing/snapshot.ts';
 import type { Version } from './revisions.ts';
 import { componentOf, isWatchEvent, notificationsOf, watchersOf, type Watcher } from './watches.ts';
 
-const CARD = 42;
+const PITCH = 42;
 const KUBECTL = 'users/kubectl';
 const WINDOW_SECONDS = 60;
 
@@ -41,7 +43,7 @@ export function drawWatchers(
     ...one,
     events: sent?.filter(({ to }) => componentOf(to) === one.component) ?? [],
   }));
-  const room = Math.max(2, Math.floor((box.height - 14) / CARD));
+  const room = Math.max(2, Math.floor((box.height - 14) / PITCH));
   const fitting = new Set(
     [...all.filter(({ events }) => events.length > 0), ...all]
       .filter((one, at, list) => list.indexOf(one) === at)
@@ -54,40 +56,26 @@ export function drawWatchers(
   const shown = all.filter((one) => fitting.has(one));
   const cards = shown.map((_, at) => ({
     x: box.x,
-    y: box.y + 18 + at * CARD,
+    y: box.y + 18 + at * PITCH,
     width: box.width - 20,
-    height: CARD - 4,
+    height: PITCH - 4,
   }));
   for (const isNotified of [false, true])
     cards.forEach(({ x, y, width }, at) => {
       if (shown[at]!.events.length > 0 !== isNotified) return;
-      const points = [
-        { x: wireX, y: wireTop },
-        { x: wireX, y: y + 19 },
-        { x: x + width, y: y + 19 },
-      ];
-      sheet.line(points, isNotified ? { stroke: 'accent', strokeWidth: 2, arrow: true } : { stroke: 'accent-edge' });
+      const points = [{ x: wireX, y: wireTop }, ...across(y + 19, wireX, x + width)];
+      sheet.line(points, isNotified ? ARROW : { stroke: 'wire' });
     });
   shown.forEach((watcher, at) => {
     const [card, event] = [cards[at]!, watcher.events[0]];
     const name = nameOf(watcher.component, watcher.events);
     const news = event && t('watch.notified', { type: event.method.split(' ')[0]!, revision: version!.revision });
     const description = [watchedText(watcher), news ?? (sent && t('watch.notNotified'))].filter(Boolean).join('. ');
-    sheet.thing({ ...card, name, description }, () => {
-      sheet.shape('box', card, { fill: 'card', stroke: news ? 'accent' : 'edge', radius: 8 });
-      sheet.icon(news ? Bell : Eye, { x: card.x + 6, y: card.y + 11 }, 16, news ? 'accent' : 'ink-soft');
-      const text = { x: card.x + 27, size: 12, maxWidth: card.width - 30 } as const;
-      sheet.text(name, { ...text, y: card.y + 3, mono: true, bold: true });
-      sheet.text(news ?? watchedText(watcher), {
-        ...text,
-        y: card.y + 19,
-        bold: Boolean(news),
-        paint: news ? 'accent' : 'ink-soft',
-      });
-    });
+    const look = { label: name, detail: news ?? watchedText(watcher), state: news ? 'subject' : 'running' } as const;
+    sheet.thing({ ...card, name, description }, () => drawComponent(sheet, watcher.component, card, look));
     sheet.say(`${name}: ${description}`);
   });
-  return box.y + 14 + shown.length * CARD;
+  return box.y + 14 + shown.length * PITCH;
 }
 
 /** One command's requests follow each other within this time. */
@@ -158,29 +146,17 @@ function drawLane(sheet: Sheet, lane: Lane, box: Rect, axis: Rect, xOf: (us: num
   const isStacked = axis.x < box.x + 20;
   const y = box.y + (isStacked ? 30 : box.height / 2);
   sheet.thing({ ...box, name: lane.name, description: `${lane.note}. ${lane.total}` }, () => {
-    sheet.shape('box', box, { fill: 'card', radius: 8 });
-    const label = { x: box.x + 8, size: 12, maxWidth: isStacked ? box.width - 120 : axis.x - box.x - 14 } as const;
-    sheet.text(lane.name, { ...label, y: box.y + 3, mono: true, bold: true });
-    if (!isStacked) sheet.text(lane.note, { ...label, y: box.y + 19, paint: 'ink-soft' });
+    drawComponent(sheet, lane.name.split(' ')[0]!, box, { label: lane.name, detail: '' });
+    if (!isStacked) sheet.text(lane.note, { x: box.x + 8, y: box.y + 22, maxWidth: axis.x - box.x - 14, ...NOTE });
     sheet.text(lane.total, {
-      x: box.x + box.width - 8,
-      y: isStacked ? box.y + 3 : y - 8,
+      x: rightOf(box) - 8,
+      y: isStacked ? box.y + 5 : y - 8,
       align: 'end',
       size: 12,
       bold: true,
     });
-    sheet.line(
-      [
-        { x: axis.x, y },
-        { x: axis.x + axis.width, y },
-      ],
-      { stroke: 'edge', isGuide: true },
-    );
-    if (lane.open)
-      sheet.line(
-        lane.open.map((us) => ({ x: xOf(us), y })),
-        { stroke: 'accent-edge', strokeWidth: 6 },
-      );
+    sheet.line(across(y, axis.x, rightOf(axis)), { stroke: 'edge', isGuide: true });
+    if (lane.open) sheet.line(across(y, ...lane.open.map(xOf)), { stroke: 'accent-edge', strokeWidth: 6 });
     for (const x of new Set(lane.times.map((us) => Math.round(xOf(us) / 3) * 3)))
       if (lane.isPolling) sheet.icon(ArrowUpDown, { x: x - 7, y: y - 7 }, 14, 'ink');
       else
@@ -202,8 +178,7 @@ function drawLegend(sheet: Sheet, y: number, isNarrow: boolean, hasWatch: boolea
     else if (what === 'open')
       sheet.shape('box', { x, y: y + 5, width: 14, height: 6 }, { fill: 'accent-edge', radius: 0 });
     else sheet.shape('pill', { x: x + 2, y: y + 3, width: 10, height: 10 }, { fill: 'accent' });
-    x +=
-      sheet.text(t(`watch.legend.${what}`), { x: x + 18, y, size: 12, paint: 'ink-soft' }).width + (isNarrow ? 24 : 34);
+    x += sheet.text(t(`watch.legend.${what}`), { x: x + 18, y, ...NOTE }).width + (isNarrow ? 24 : 34);
   }
 }
 
@@ -221,7 +196,7 @@ export function drawWatchTimeline(
   const left = isNarrow ? 12 : 210;
   const axis = { x: left, y: top, width: width - left - (isNarrow ? 12 : 110), height: 16 };
   const xOf = (us: number): number => axis.x + ((us - fromUs) / (snapshot.atUs - fromUs)) * axis.width;
-  const soft = { y: top, size: 12, paint: 'ink-soft' } as const;
+  const soft = { y: top, ...NOTE };
   sheet.text(t('watch.recent', { seconds: WINDOW_SECONDS }), { ...soft, x: axis.x });
   sheet.text(t('watch.now'), { ...soft, x: axis.x + axis.width, align: 'end' });
   lanes.forEach((lane, at) => drawLane(sheet, lane, { x: 0, y: top + 18 + at * 44, width, height: 40 }, axis, xOf));

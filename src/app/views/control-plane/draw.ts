@@ -1,12 +1,12 @@
 import { podStatusOf } from '../../../read-cluster/pod-status.ts';
 import { translate } from '../../i18n/index.ts';
-import { clamp } from '../../kit/look/geometry.ts';
+import { clamp, rightOf } from '../../kit/look/geometry.ts';
 import type { Figure, Level, Rect } from '../drawing/model.ts';
-import { drawBadge, drawPod } from '../drawing/parts.ts';
+import { across, ARROW, CARD, down, drawBadge, drawPod, NOTE } from '../drawing/parts.ts';
 import { Sheet } from '../drawing/sheet.ts';
 import type { Snapshot } from '../drawing/snapshot.ts';
 import { drawKeyHistory, KEY_HISTORY_HEIGHT } from './draw-key-history.ts';
-import { DISK_BOTTOM, DISK_TOP, drawDisk, drawKeys, drawValue, KEY_ROW, type Keys } from './draw-keys.ts';
+import { drawEtcd, drawKeys, drawValue, KEY_ROW, KEYS_BOTTOM, KEYS_TOP, type Keys } from './draw-keys.ts';
 import { drawLeaders, drawMemberRevisions, drawMembers, drawQuorum } from './draw-members.ts';
 import { drawReason, hasReason } from './draw-reason.ts';
 import { drawCommand, drawServer, drawServerName, drawStorageLink, outcomeOf, type Detail } from './draw-stages.ts';
@@ -43,7 +43,7 @@ interface Facts {
 const LINK = 22;
 const SIDE = 236;
 const VALUE_HEIGHT = 136;
-/** The disk's lid gives the number of all keys. */
+/** etcd's header gives the number of all keys. */
 const MAX_KEYS = 12;
 /** The width at which the stages fit in a row, and etcd fits beside the watches. */
 const WIDE = 620;
@@ -81,7 +81,7 @@ function levelOf(isNarrow: boolean, least: number, most: number, draw: (sheet: S
 
 function drawPort(sheet: Sheet, x: number, y: number): void {
   const port = translate('controlPlaneView')('etcd.port');
-  sheet.text(port, { x: x - 10, y: y + 2, align: 'end', size: 12, paint: 'ink-soft' });
+  sheet.text(port, { x: x - 10, y: y + 2, align: 'end', ...NOTE });
 }
 
 /** What goes with etcd's keys: the selected value and all watches, the value and some watches, one of them, or none. */
@@ -97,17 +97,17 @@ function drawStore(
   const { snapshot, request, etcd, options } = facts;
   const { top, isNarrow, side } = layout;
   const { width, height } = sheet.room;
-  const disk = {
+  const store = {
     x: 1,
     y: top + LINK,
     width: width - 2 - (isNarrow ? 0 : SIDE + 12),
-    height: DISK_TOP + DISK_BOTTOM + keys.histories.length * KEY_ROW,
+    height: KEYS_TOP + KEYS_BOTTOM + keys.histories.length * KEY_ROW,
   };
-  drawStorageLink(sheet, request, { x: disk.width / 2, y: top }, LINK);
-  drawPort(sheet, disk.width / 2, top);
-  drawKeys(sheet, etcd, keys, disk);
+  drawStorageLink(sheet, request, { x: store.width / 2, y: top }, LINK);
+  drawPort(sheet, store.width / 2, top);
+  drawKeys(sheet, etcd, keys, store);
   const hasMembers = options.focus === 'keys' && etcd.members.length > 1;
-  const bottom = hasMembers ? drawMemberRevisions(sheet, etcd, disk) : disk.y + disk.height;
+  const bottom = hasMembers ? drawMemberRevisions(sheet, etcd, store) : store.y + store.height;
   const wantsValue = options.focus === 'keys' || options.selected !== undefined;
   const hasValue = side === 'one' ? wantsValue : side !== 'none';
   const hasWatches = side === 'one' ? !wantsValue : side !== 'none';
@@ -133,10 +133,10 @@ const stagesLevel = (facts: Facts, stages: Detail): Level =>
 const valueLevel = (facts: Facts, most: number): Level =>
   levelOf(true, 1, most, (sheet, count) => {
     const keys = keysOf(facts, count);
-    const disk = { x: 1, y: 1, width: sheet.room.width - 2, height: DISK_TOP + DISK_BOTTOM + count * KEY_ROW };
-    const y = disk.height + 5;
-    drawKeys(sheet, facts.etcd, keys, disk);
-    drawValue(sheet, facts.etcd, keys, { ...disk, y, height: Math.max(84, sheet.room.height - y) });
+    const store = { x: 1, y: 1, width: sheet.room.width - 2, height: KEYS_TOP + KEYS_BOTTOM + count * KEY_ROW };
+    const y = store.height + 5;
+    drawKeys(sheet, facts.etcd, keys, store);
+    drawValue(sheet, facts.etcd, keys, { ...store, y, height: Math.max(84, sheet.room.height - y) });
     sheet.omit('keys', most - count);
     // The API server and the watches.
     sheet.omit('details', 2);
@@ -152,15 +152,12 @@ function keyHistoryLevels(facts: Facts): Level[] | undefined {
       const { width, height } = sheet.room;
       const top = hasServer ? drawServerName(sheet, facts.request) : 0;
       if (hasServer) {
-        sheet.line(
-          [top, top + LINK].map((y) => ({ x: width / 2, y })),
-          { stroke: 'accent', strokeWidth: 2, arrow: true },
-        );
+        sheet.line(down(width / 2, top, top + LINK), ARROW);
         drawPort(sheet, width / 2, top);
       } else sheet.omit('details');
       const y = hasServer ? top + LINK : 1;
-      const disk = { x: 1, y, width: width - 2, height: clamp(height - y - 2, KEY_HISTORY_HEIGHT, 260) };
-      drawKeyHistory(sheet, facts.etcd, keys, disk);
+      const store = { x: 1, y, width: width - 2, height: clamp(height - y - 2, KEY_HISTORY_HEIGHT, 260) };
+      drawKeyHistory(sheet, facts.etcd, keys, store);
     }),
   );
 }
@@ -189,22 +186,19 @@ function storeLevels(facts: Facts): Level[] {
 }
 
 /** Draws the object that a request wrote, beside etcd. A pod has its current status. */
-function drawStored(sheet: Sheet, { snapshot: { world }, request: { report } }: Facts, disk: Rect): void {
+function drawStored(sheet: Sheet, { snapshot: { world }, request: { report } }: Facts, store: Rect): void {
   const isWritten = report?.code !== undefined && !isRead(report) && !hasFailed(report) && !report.isDryRun;
   const record = isWritten && world.object(objectKeyOf(report));
   if (!record) return;
-  const [x, height] = [Math.max(1, disk.x - 220), Math.min(52, disk.height)];
-  const box = { x, y: disk.y + (disk.height - height) / 2, width: Math.min(180, disk.x - x - 12), height };
+  const [x, height] = [Math.max(1, store.x - 220), Math.min(52, store.height)];
+  const box = { x, y: store.y + (store.height - height) / 2, width: Math.min(180, store.x - x - 12), height };
   const detail = report.resource === 'pods' ? podStatusOf(record).status : String(record.object['kind']);
-  sheet.line(
-    [disk.x, box.x + box.width].map((x) => ({ x, y: box.y + box.height / 2 })),
-    { stroke: 'wire' },
-  );
+  sheet.line(across(box.y + box.height / 2, store.x, rightOf(box)));
   sheet.say(`${report.name}: ${detail}`);
   if (report.resource === 'pods') return drawPod(sheet, world, record, box, { detail });
   const at = { x: box.x + 10, maxWidth: box.width - 28 };
-  sheet.shape('document', box, { fill: 'card', stroke: 'accent' });
-  sheet.text(detail, { ...at, y: box.y + 7, size: 12, paint: 'ink-soft' });
+  sheet.shape('document', box, CARD);
+  sheet.text(detail, { ...at, y: box.y + 7, ...NOTE });
   sheet.text(record.object.metadata.name!, { ...at, y: box.y + 25, mono: true, bold: true });
 }
 
@@ -214,15 +208,15 @@ function reasonLevels(facts: Facts): Level[] {
   const level = (isNarrow: boolean, stages: Detail, lines: number): Level =>
     levelOf(isNarrow, 0, 0, (sheet) => {
       const bottom = drawRequest(sheet, facts, stages);
-      const [width, link, height] = isNarrow ? [170, 18, 44] : [198, 34, 80];
-      const disk = { x: sheet.room.width - width - 2, y: bottom + link, width, height };
-      const hasDisk = !isNarrow || (!hasReason(report) && lines === Infinity);
+      const [width, link, height] = isNarrow ? [170, 18, 44] : [198, 34, 52];
+      const store = { x: sheet.room.width - width - 2, y: bottom + link, width, height };
+      const hasEtcd = !isNarrow || (!hasReason(report) && lines === Infinity);
       if (hasReason(report))
-        drawReason(sheet, report, { x: 0, y: bottom + 10, width: isNarrow ? sheet.room.width : disk.x - 16 }, lines);
-      else if (hasDisk) drawStored(sheet, facts, disk);
-      if (!hasDisk) return sheet.omit('details', Number(!hasReason(report)));
-      drawStorageLink(sheet, facts.request, { x: disk.x + 36, y: bottom }, link + 2);
-      drawDisk(sheet, facts.etcd, disk);
+        drawReason(sheet, report, { x: 0, y: bottom + 10, width: isNarrow ? sheet.room.width : store.x - 16 }, lines);
+      else if (hasEtcd) drawStored(sheet, facts, store);
+      if (!hasEtcd) return sheet.omit('details', Number(!hasReason(report)));
+      drawStorageLink(sheet, facts.request, { x: store.x + 36, y: bottom }, link + 2);
+      drawEtcd(sheet, facts.etcd, store);
     });
   return [
     ...[level(false, 'questions', Infinity), level(false, 'gates', 6), level(false, 'gates', 3)],

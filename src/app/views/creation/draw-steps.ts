@@ -5,6 +5,7 @@ import { isServer } from '../../kit/steps/travelers.ts';
 import { componentOf } from '../../state/activities/story-steps.ts';
 import { lineHeight } from '../drawing/measure.ts';
 import type { Point, Rect } from '../drawing/model.ts';
+import { down } from '../drawing/parts.ts';
 import type { Sheet } from '../drawing/sheet.ts';
 import type { CreationFacts, CreationStep } from './facts.ts';
 import type { Plan, Shape } from './plan.ts';
@@ -14,6 +15,8 @@ interface Arrow {
   readonly to: Point;
   /** The width of its words. */
   readonly room: number;
+  /** For an arrow into a node: where its number is, and which side of that its words are on. */
+  readonly badge?: { readonly y: number; readonly side: 'left' | 'right' };
 }
 
 const LABEL = { size: 12, bold: true } as const;
@@ -33,12 +36,16 @@ function arrowOf({ id, message }: CreationStep, plan: Plan, node: string): Arrow
   if (id === 'seen' || id === 'chosen') return link(scheduler, Number(id === 'chosen'), 2);
   const write = ['stored', 'bound', 'kept'].indexOf(id);
   if (write >= 0) return link(etcd, write, 3);
-  const { kubelet, runtime } = plan.nodes.find(({ name }) => name === node) ?? {};
-  if (!kubelet || !runtime) return undefined;
+  const place = plan.nodes.find(({ name }) => name === node);
+  if (!place) return undefined;
+  const { kubelet, runtime, frame } = place;
   const { y } = centerOf(kubelet);
-  if (id === 'started') return { from: { x: rightOf(kubelet), y }, to: { x: runtime.x, y }, room: 70 };
-  const ends = shape === 'small' ? kubelet : { ...kubelet, width: 2 * kubelet.width - (shape === 'wide' ? 64 : 44) };
-  return id === 'told' ? link(ends, 0, 2) : { ...link(ends, 1, 2), room: 150 };
+  if (id === 'started') return { from: { x: kubelet.x, y }, to: { x: rightOf(runtime), y }, room: 70 };
+  const [isTold, isDown] = [id === 'told', isServer(message.from)];
+  const x = kubelet.x + (isTold ? 8 : shape === 'small' ? 32 : 36);
+  const [from, to] = isDown ? down(x, bottomOf(server), kubelet.y) : down(x, kubelet.y, bottomOf(server));
+  const badge = { y: (bottomOf(server) + frame.y) / 2 + 2, side: isTold ? 'left' : 'right' } as const;
+  return { from: from!, to: to!, room: isTold ? 100 : rightOf(frame) - x - 12, badge };
 }
 
 function around(a: Rect, b: Rect): Rect {
@@ -49,7 +56,7 @@ function around(a: Rect, b: Rect): Rect {
 function drawStep(
   sheet: Sheet,
   step: CreationStep,
-  { from, to, room }: Arrow,
+  { from, to, room, badge: at }: Arrow,
   look: { node: string; shape: Shape; isLatest: boolean },
 ): void {
   const t = translate('creationView');
@@ -58,9 +65,9 @@ function drawStep(
   const values = { node: look.node, from: componentOf(message.from), to: componentOf(message.to) };
   const along = (part: number): Point => ({ x: from.x + (to.x - from.x) * part, y: from.y + (to.y - from.y) * part });
   const isSmall = look.shape === 'small';
-  const isStacked = look.shape === 'tall' && from.y !== to.y;
+  const isStacked = look.shape === 'tall' && from.y !== to.y && !at;
   const [paint, size] = [look.isLatest ? 'accent' : 'ink', isSmall ? 20 : 24] as const;
-  const { x, y } = isStacked ? { x: from.x, y: Math.min(from.y, to.y) + 28 } : along(0.4);
+  const { x, y } = isStacked ? { x: from.x, y: Math.min(from.y, to.y) + 28 } : { ...along(0.4), ...at };
   const badge = { x: x - size / 2, y: y - size / 2, width: size, height: size };
   const description = t(`step.${words}`, values);
   const lines = isSmall ? [] : sheet.wrap(t(`label.${words}`, values), room, LABEL);
@@ -73,14 +80,15 @@ function drawStep(
     height,
     ...(from.y === to.y ? { x: x - width / 2, y: y + size / 2 } : { x: x + size / 2 + 4, y: y - height / 2 }),
     ...(isStacked && { x: x + 6, y: y + size / 2 }),
+    ...(at?.side === 'left' && { x: x - size / 2 - 4 - width }),
   };
   const box = isSmall ? badge : around(badge, label);
   sheet.line([from, along(share)], { stroke: paint, strokeWidth: isSmall ? 2 : 2.5, arrow: true });
   sheet.thing({ ...box, name: t('name', { number }), description, part: `step/${number}` }, () => {
     sheet.shape('pill', badge, { fill: paint });
     sheet.text(String(number), { x, y: y - lineHeight({}) / 2, align: 'center', bold: true, paint: 'card' });
-    lines.forEach((line, at) =>
-      sheet.text(line, { ...LABEL, x: label.x, y: label.y + at * lineHeight(LABEL), maxWidth: room, paint }),
+    lines.forEach((line, row) =>
+      sheet.text(line, { ...LABEL, x: label.x, y: label.y + row * lineHeight(LABEL), maxWidth: room, paint }),
     );
   });
   sheet.say(`${number}. ${description}`);

@@ -3,13 +3,13 @@ import { isPoweredOff } from '../../../read-cluster/nodes.ts';
 import { podStatusOf } from '../../../read-cluster/pod-status.ts';
 import { nodeNameOf } from '../../../read-cluster/pods.ts';
 import { translate } from '../../i18n/index.ts';
-import { bottomOf, centerOf } from '../../kit/look/geometry.ts';
+import { bottomOf } from '../../kit/look/geometry.ts';
 import { shortPodName } from '../../../read-cluster/pod-names.ts';
+import { shorten } from '../../kit/names/short-names.ts';
 import type { World } from '../../state/index.ts';
 import { componentOf, machineOf } from '../../state/activities/story-steps.ts';
-import { lineHeight } from '../drawing/measure.ts';
-import type { Figure, Level, Rect, Style } from '../drawing/model.ts';
-import { drawNodeHeader, drawPod, HEADER_HEIGHT } from '../drawing/parts.ts';
+import type { Figure, Level, Rect } from '../drawing/model.ts';
+import { down, drawComponent, drawNode, drawPod, NOTE } from '../drawing/parts.ts';
 import { Sheet } from '../drawing/sheet.ts';
 import type { Snapshot } from '../drawing/snapshot.ts';
 import { drawSteps } from './draw-steps.ts';
@@ -27,31 +27,23 @@ interface Scene {
 
 /** A lower pod has only its label. */
 const TWO_LINES = 38;
-const STOPPED: Style = { fill: 'bad-soft', stroke: 'bad-fill', dashed: true };
 
 const isStopped = (world: World, id: string): boolean =>
   !id.startsWith('users/') && (world.get('actors', id)?.state !== 'running' || isPoweredOff(world, machineOf(id)));
 
-/** Draws a component's card. A name that doesn't fit loses its `kube-`, and then breaks at a hyphen. */
-function drawComponent({ sheet, world, plan }: Scene, id: string, box: Rect, name = componentOf(id)): void {
+/** Draws a component's card. A long name loses its `kube-` and breaks at a hyphen. A narrow card has it under the icon. */
+function drawActor({ sheet, world, plan }: Scene, id: string, box: Rect, name = componentOf(id)): void {
   const [component, isDown] = [componentOf(id), isStopped(world, id)];
-  const isServer = component === 'kube-apiserver';
-  const font = { size: plan.shape === 'small' ? 12 : 15, bold: true } as const;
-  const lines =
-    sheet.widthOf(component, font) <= box.width - 4 ? [component] : component.replace('kube-', '').split('-');
+  const isClient = box.y < plan.server.y;
+  const isStacked = isClient && plan.shape !== 'wide';
+  const fits = !isClient || sheet.widthOf(component, { bold: true }) <= box.width - (isStacked ? 8 : 32);
+  const lines = fits ? [component] : component.replace('kube-', '').split('-');
+  const [label = '', ...rest] = isStacked ? ['', ...lines] : lines;
   const state = translate('creationView')('stopped');
   sheet.thing({ ...box, name, ...(isDown && { description: state }), target: { kind: 'actor', key: id } }, () => {
-    sheet.shape(
-      isServer ? 'pill' : 'box',
-      box,
-      isDown ? STOPPED : { fill: 'card', stroke: isServer ? 'accent' : 'edge-strong' },
-    );
-    const { x, y } = centerOf(box);
-    const paint = isDown ? 'bad' : isServer ? 'accent' : 'ink';
-    lines.forEach((line, at) => {
-      const top = y + (at - lines.length / 2) * lineHeight(font);
-      sheet.text(line, { ...font, x, y: top, align: 'center', maxWidth: box.width, paint, struck: isDown });
-    });
+    const text = { x: box.x + (isStacked ? 5 : 27), size: isStacked ? 12 : 13, bold: true } as const;
+    drawComponent(sheet, component, box, { label, state: isDown ? 'stopped' : 'running' });
+    rest.forEach((line, at) => sheet.text(line, { ...text, y: box.y + 22 + at * 15 }));
   });
   if (isDown) sheet.say(`${name}: ${state}`);
 }
@@ -63,7 +55,7 @@ function drawKubectl(scene: Scene): void {
     facts,
     plan: { kubectl, etcd },
   } = scene;
-  drawComponent(scene, 'users/kubectl', kubectl);
+  drawActor(scene, 'users/kubectl', kubectl);
   if (!facts.pod || facts.steps[0]?.message.from !== 'users/kubectl') return;
   const [output, font] = [`pod/${facts.pod.object.metadata.name} created`, { size: 12, mono: true }] as const;
   const width = Math.min(sheet.widthOf(output, font) + 12, etcd.x - kubectl.x - 8);
@@ -101,25 +93,11 @@ function drawRecord({ sheet, facts, plan: { shape } }: Scene, pod: ObjectRecord,
 
 function drawEtcd(scene: Scene, id: string): void {
   const { sheet, world, facts, plan } = scene;
-  const [box, pad] = [plan.etcd, plan.shape === 'wide' ? 16 : 6];
-  const center = centerOf(box);
+  const [box, top] = [plan.etcd, plan.shape === 'small' ? 24 : 29];
+  const record = { x: box.x + 8, y: box.y + top, width: box.width - 14, height: box.height - top - 2 };
   sheet.thing({ ...box, name: 'etcd', target: { kind: 'actor', key: id } }, () => {
-    sheet.shape('disk', box, isStopped(world, id) ? STOPPED : { fill: 'card', stroke: 'done-fill' });
-    sheet.text('etcd', {
-      x: center.x,
-      y: box.y + 1,
-      align: 'center',
-      bold: true,
-      size: plan.shape === 'small' ? 12 : 15,
-    });
-    const top = plan.shape === 'small' ? 19 : 24;
-    if (facts.pod)
-      drawRecord(scene, facts.pod, {
-        x: box.x + pad,
-        y: box.y + top,
-        width: box.width - 2 * pad,
-        height: box.height - top - 4,
-      });
+    drawComponent(sheet, 'etcd', box, { state: isStopped(world, id) ? 'stopped' : 'running' });
+    if (facts.pod) drawRecord(scene, facts.pod, record);
   });
 }
 
@@ -127,24 +105,22 @@ function drawEtcd(scene: Scene, id: string): void {
 function drawClosedWatch({ sheet, plan }: Scene, { name, kubelet }: NodePlan): void {
   const [x, top] = [kubelet.x + 12, bottomOf(plan.server)];
   const text = translate('creationView')('closedWatch');
-  sheet.line(
-    [top, kubelet.y].map((y) => ({ x, y })),
-    { stroke: 'bad-fill', strokeWidth: 2, dashed: true },
-  );
-  sheet.text(text, { x: x + 6, y: top + 5, size: 12, bold: true, paint: 'bad' });
+  sheet.line(down(x, top, kubelet.y), { stroke: 'bad-fill', strokeWidth: 2, dashed: true });
+  sheet.text(text, { x: x - 6, y: top + 5, align: 'end', size: 12, bold: true, paint: 'bad' });
   sheet.say(`kubelet (${name}): ${text}`);
 }
 
 /** A node has the pod once its kubelet knows of it, and shows what has really happened there. */
-function drawNode(scene: Scene, place: NodePlan): void {
+function drawMachine(scene: Scene, place: NodePlan): void {
   const { name, frame, kubelet, runtime, pod: box } = place;
   const { sheet, world } = scene;
   const { pod, node, steps, container } = scene.facts;
   const runtimeId = readMachine(scene.snapshot, name)?.runtime.id ?? `${name}/containerd`;
-  sheet.shape('box', frame, { fill: 'well', stroke: 'edge-strong', radius: 8 });
-  drawNodeHeader(sheet, world, name, { ...frame, y: bottomOf(frame) - HEADER_HEIGHT });
-  drawComponent(scene, `${name}/kubelet`, kubelet, `kubelet (${name})`);
-  drawComponent(scene, runtimeId, runtime, `${componentOf(runtimeId)} (${name})`);
+  // The kubelet's arrows cross the header, so the name ends before them, and the status is only its sign.
+  const fits = (text: string): boolean => sheet.widthOf(text, { bold: true }) <= kubelet.x - frame.x - 26;
+  drawNode(sheet, world, name, frame, { label: shorten(name, fits), note: '' });
+  drawActor(scene, `${name}/kubelet`, kubelet, `kubelet (${name})`);
+  drawActor(scene, runtimeId, runtime, `${componentOf(runtimeId)} (${name})`);
   if (!pod || node !== name) return;
   const hasExited = world.get('actors', `${name}/kubelet`)?.state === 'stopped';
   if (hasExited && steps.at(-1)?.id === 'bound') drawClosedWatch(scene, place);
@@ -175,15 +151,15 @@ export function creationFigure(snapshot: Snapshot): Figure | undefined {
       const [sheet, plan] = [new Sheet(room), planOf(room, nodes, shape)];
       const scene = { sheet, snapshot, world, facts, plan };
       drawKubectl(scene);
-      drawComponent(scene, idOf('kube-controller-manager'), plan.controllers);
-      drawComponent(scene, idOf('kube-scheduler'), plan.scheduler);
+      drawActor(scene, idOf('kube-controller-manager'), plan.controllers);
+      drawActor(scene, idOf('kube-scheduler'), plan.scheduler);
       drawEtcd(scene, idOf('etcd'));
-      drawComponent(scene, idOf('kube-apiserver'), plan.server);
-      for (const node of plan.nodes) drawNode(scene, node);
+      drawActor(scene, idOf('kube-apiserver'), plan.server);
+      for (const node of plan.nodes) drawMachine(scene, node);
       drawSteps(sheet, facts, plan);
       if (facts.pod && facts.steps.length === 0) {
         const note = translate('creationView')('forgotten');
-        sheet.text(note, { x: room.width / 2, y: plan.server.y - 26, align: 'center', size: 12, paint: 'ink-soft' });
+        sheet.text(note, { x: room.width / 2, y: plan.server.y - 26, align: 'center', ...NOTE });
         sheet.say(note);
       }
       return sheet.finish();

@@ -30,37 +30,32 @@ const MARGIN = 6;
 /** The least heights from top to bottom, the cards' shares of the width and their gap, and a node's measures. */
 const SIZES = {
   wide: {
-    least: { cards: 92, above: 62, bar: 32, below: 44, node: 136 },
+    least: { cards: 92, above: 62, bar: 32, below: 50, node: 130 },
     shares: [9, 12, 17, 25],
     gap: 14,
-    node: [10, 76, 38],
+    node: [10, 64, 32],
   },
   tall: {
     least: { cards: 92, above: 92, bar: 32, below: 72, node: 136 },
     shares: [9, 11, 18, 28],
     gap: 6,
-    node: [7, 50, 44],
+    node: [6, 40, 32],
   },
   small: {
-    least: { cards: 70, above: 28, bar: 20, below: 24, node: 89 },
+    least: { cards: 76, above: 28, bar: 20, below: 24, node: 84 },
     shares: [10, 13, 13, 31],
     gap: 8,
-    node: [5, 38, 26],
+    node: [4, 32, 24],
   },
 } as const;
 
+/** The kubelet is on the right, so that its arrows pass beside the node's name. */
 function nodePlan(name: string, frame: Rect, shape: Shape): NodePlan {
   const [pad, link, height] = SIZES[shape].node;
-  const inner = { x: frame.x + pad, y: frame.y + pad, width: frame.width - 2 * pad, height };
-  const [kubelet, runtime] = splitColumns(inner, [shape === 'small' ? 4 : 5, 5], link) as [Rect, Rect];
-  const y = bottomOf(runtime) + pad;
-  const width = Math.min(inner.width, 170);
-  const pod = {
-    x: inner.x + (inner.width - width) / 2,
-    y,
-    width,
-    height: bottomOf(frame) - HEADER_HEIGHT - pad - y,
-  };
+  const inner = { x: frame.x + pad, y: frame.y + HEADER_HEIGHT, width: frame.width - 2 * pad, height };
+  const [runtime, kubelet] = splitColumns(inner, shape === 'wide' ? [1, 1] : [4, 3], link) as [Rect, Rect];
+  const y = bottomOf(runtime) + (shape === 'small' ? pad : 14);
+  const pod = { x: inner.x, y, width: Math.min(inner.width, 170), height: bottomOf(frame) - pad - y };
   return { name, frame, kubelet, runtime, pod };
 }
 
@@ -75,7 +70,7 @@ export function planOf(room: Room, nodes: readonly string[], shape: Shape): Plan
   const across = { x: MARGIN, width: room.width - 2 * MARGIN };
   const row = { ...across, y: MARGIN, height: least.cards + spare * 0.2 };
   const columns = splitColumns(row, shares, gap);
-  const height = isSmall ? 40 : 60;
+  const height = shape === 'wide' ? 44 : 54;
   const [kubectl, controllers, scheduler] = columns.map((column) => ({ ...column, y: bottomOf(row) - height, height }));
   const server = { ...across, y: bottomOf(row) + least.above + spare * 0.3, height: least.bar };
   const band = { ...across, y: bottomOf(server) + least.below + spare * 0.25, height: least.node + spare * 0.2 };

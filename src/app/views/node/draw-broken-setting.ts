@@ -1,11 +1,12 @@
-import { Cog, FileText, FileX, Plug, Unplug } from 'lucide-react';
+import { FileText, FileX, Plug, Unplug } from 'lucide-react';
 import type { HostRecord } from '../../../protocol/index.ts';
 import { translate } from '../../i18n/index.ts';
 import { clamp } from '../../kit/look/geometry.ts';
+import { componentIcon } from '../../kit/look/component-icons.ts';
 import type { Rect } from '../drawing/model.ts';
-import { drawNodeHeader, HEADER_HEIGHT } from '../drawing/parts.ts';
+import { ARROW, CARD, down, drawComponent, drawNode, HEADER_HEIGHT } from '../drawing/parts.ts';
 import type { Sheet } from '../drawing/sheet.ts';
-import { drawFolder, PATH } from './draw-disk.ts';
+import { drawFolder } from './draw-disk.ts';
 import type { Scene } from './draw-pods.ts';
 
 type Setting = NonNullable<HostRecord['brokenSetting']>;
@@ -15,10 +16,7 @@ function drawPlace(sheet: Sheet, { component, place, wanted, found }: Setting, b
   const t = translate('nodeView');
   const isFile = component === 'kubelet';
   if (isFile) drawFolder(sheet, place, box);
-  else {
-    sheet.shape('disk', box, { fill: 'well', stroke: 'accent' });
-    sheet.text(place, { x: box.x + box.width / 2, y: box.y + 2, align: 'center', bold: true, ...PATH });
-  }
+  else drawComponent(sheet, 'etcd', box, { label: place });
   const slots = [
     ...found.slice(0, 1).map((name) => [0, name, 'ok', isFile ? FileText : Plug] as const),
     [1, wanted, 'bad', isFile ? FileX : Unplug] as const,
@@ -46,11 +44,10 @@ export function drawBrokenSetting({ sheet, snapshot, machine }: Scene, setting: 
   const { width } = sheet.room;
   const spare = clamp((sheet.room.height - 200) / 3, 0, 36);
   const frame = { x: 0, y: 0, width, height: 198 + 3 * spare };
-  sheet.shape('box', frame, { fill: 'card', stroke: 'edge-strong', radius: 8 });
-  drawNodeHeader(sheet, snapshot.world, machine.name, frame, { note: '' });
+  drawNode(sheet, snapshot.world, machine.name, frame, { note: '' });
   const page = { x: 6, y: HEADER_HEIGHT + 4, width: width - 12, height: 58 + spare };
   const text = { x: 12, maxWidth: width - 26, mono: true, size: width > 500 && spare > 20 ? 18 : 12 } as const;
-  sheet.shape('document', page, { fill: 'card', stroke: 'done-fill' });
+  sheet.shape('document', page, CARD);
   sheet.text(file, { ...text, y: page.y + 4, size: 12, paint: 'ink-soft' });
   sheet.text(name, { ...text, y: page.y + 21 + spare / 4 });
   sheet.text(value, { ...text, y: page.y + 38 + spare / 2, bold: true, paint: 'bad' });
@@ -60,13 +57,7 @@ export function drawBrokenSetting({ sheet, snapshot, machine }: Scene, setting: 
   sheet.say(`${file}: ${name} ${value}. ${failure}`);
   drawPlace(sheet, setting, place);
   const [x, y] = [0.8 * width, (from + place.y) / 2 - 9];
-  sheet.line(
-    [
-      { x, y: from },
-      { x, y: place.y + 27 },
-    ],
-    { stroke: 'bad-fill', strokeWidth: 3, arrow: true },
-  );
+  sheet.line(down(x, from, place.y + 27), { ...ARROW, stroke: 'bad-fill' });
   const label = sheet.text(failure, {
     x: x - 10,
     y,
@@ -76,5 +67,5 @@ export function drawBrokenSetting({ sheet, snapshot, machine }: Scene, setting: 
     paint: 'bad',
     maxWidth: x - 36,
   });
-  sheet.icon(Cog, { x: label.x - 21, y: y + 1 }, 17, 'bad');
+  sheet.icon(componentIcon(component), { x: label.x - 21, y: y + 1 }, 17, 'bad');
 }

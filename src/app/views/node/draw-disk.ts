@@ -4,6 +4,7 @@ import { shortImage } from '../../../read-cluster/pod-status.ts';
 import { translate } from '../../i18n/index.ts';
 import { shortNames } from '../../kit/names/short-names.ts';
 import type { Rect } from '../drawing/model.ts';
+import { NOTE } from '../drawing/parts.ts';
 import type { Sheet } from '../drawing/sheet.ts';
 import type { Scene } from './draw-pods.ts';
 import { imageName, megabytes } from './machine.ts';
@@ -115,9 +116,9 @@ export function drawImages({ sheet, machine }: Scene, area: Omit<Rect, 'height'>
     drawFolder(sheet, '', box);
     sheet.text(title, { x: box.x + 6, y: box.y + 10, size: 12, bold: true });
     const top = box.y + FOLDER_TOP;
-    if (all.length === 0) sheet.text(t('images.none'), { x: box.x + 6, y: top, size: 12, paint: 'ink-soft' });
+    if (all.length === 0) sheet.text(t('images.none'), { x: box.x + 6, y: top, ...NOTE });
     shown.forEach(({ name }, at) => {
-      sheet.icon(Layers, { x: box.x + 7, y: top + at * IMAGE_ROW + 1 }, 14, 'accent');
+      sheet.icon(Layers, { x: box.x + 7, y: top + at * IMAGE_ROW + 1 }, 14, 'ink-soft');
       sheet.text(labels.get(labelOf(name))!, { x: box.x + 26, y: top + at * IMAGE_ROW, ...PATH });
     });
   });

@@ -3,8 +3,20 @@ import { Laptop, Layers, Warehouse, type LucideIcon } from 'lucide-react';
 import { inspectionOf, type ActorRecord } from '../../../protocol/index.ts';
 import { podStatusOf } from '../../../read-cluster/pod-status.ts';
 import { translate } from '../../i18n/index.ts';
+import { rightOf } from '../../kit/look/geometry.ts';
 import type { Figure, Level, Point, Rect } from '../drawing/model.ts';
-import { drawNodeHeader, drawPod, HEADER_HEIGHT } from '../drawing/parts.ts';
+import {
+  across,
+  ARROW,
+  CARD,
+  down,
+  drawComponent,
+  drawNode,
+  drawPod,
+  drawTitle,
+  HEADER_HEIGHT,
+  NOTE,
+} from '../drawing/parts.ts';
 import { Sheet } from '../drawing/sheet.ts';
 import type { Snapshot } from '../drawing/snapshot.ts';
 import { pullOf } from './draw-outside.ts';
@@ -15,6 +27,7 @@ import { readPods } from './pods.ts';
 /** This figure's name as a subject. */
 export const IMAGE_FLOW = 'image';
 const [PAD, ROW, CHIP] = [6, 17, 20];
+const LABEL = { size: 12, bold: true } as const;
 export const MAX_NODES = 3;
 const RUNTIMES: Readonly<Record<string, string>> = { crio: 'CRI-O', dockerd: 'Docker Engine' };
 
@@ -55,9 +68,8 @@ function drawList(
 
 function drawPlace(sheet: Sheet, place: Place, box: Rect): void {
   sheet.thing({ ...box, name: place.name, part: place.part }, () => {
-    sheet.shape('box', box, { fill: 'card', stroke: 'done-fill' });
-    sheet.icon(place.icon, { x: box.x + 8, y: box.y + 6 }, 16, 'ink');
-    sheet.text(place.name, { x: box.x + 29, y: box.y + 5, bold: true, maxWidth: box.width - 33 });
+    sheet.shape('box', box, CARD);
+    drawTitle(sheet, [place.icon, 'ink-soft'], place.name, box);
     const list = { x: box.x + 9, y: box.y + 26, width: box.width - 14, height: box.height - 30 };
     sheet.say(`${place.name}: ${drawList(sheet, place, place.images, list)}`);
   });
@@ -71,19 +83,13 @@ function drawChain({ sheet, machine }: Scene, chain: readonly ActorRecord[], box
   const x = box.x + box.width / 2;
   chain.forEach((actor, at) => {
     const chip = { ...box, y: box.y + box.height - CHIP - (chain.length - 1 - at) * step, height: CHIP };
-    const [isUp, bold] = [isRunning(machine, actor), actor === machine.runtime];
-    sheet.thing(
-      { ...chip, name: `${nameOf(actor)} (${machine.name})`, target: { kind: 'actor', key: actor.id } },
-      () => {
-        const fill = bold ? 'accent-soft' : 'card';
-        sheet.shape('box', chip, { fill, stroke: isUp ? 'accent' : 'bad-fill', dashed: !isUp, radius: 6 });
-        sheet.text(nameOf(actor), { x, y: chip.y + 2, align: 'center', size: 12, bold, maxWidth: box.width - 4 });
-      },
+    const [label, state] = [nameOf(actor), isRunning(machine, actor) ? 'running' : 'stopped'] as const;
+    sheet.thing({ ...chip, name: `${label} (${machine.name})`, target: { kind: 'actor', key: actor.id } }, () =>
+      drawComponent(sheet, actor.component, chip, { label, state }),
     );
-    if (bold) return;
-    const points = [chip.y + CHIP, chip.y + step].map((y) => ({ x, y }));
-    sheet.line(points, { stroke: 'accent', arrow: step > 30 });
-    if (actor === machine.kubelet) sheet.text('CRI', { x: x + 8, y: chip.y + CHIP, size: 12, paint: 'ink-soft' });
+    if (actor === machine.runtime) return;
+    sheet.line(down(x, chip.y + CHIP, chip.y + step), { stroke: 'accent', arrow: step > 30 });
+    if (actor === machine.kubelet) sheet.text('CRI', { x: x + 8, y: chip.y + CHIP, ...NOTE });
   });
 }
 
@@ -93,19 +99,14 @@ const imagesOn = ({ machine }: Pick<Scene, 'machine'>): string[] =>
 const podsOn = ({ snapshot, machine }: Omit<Scene, 'sheet'>) =>
   readPods(snapshot, machine).others.flatMap(({ id, record }) => (record && !id.startsWith('kube-') ? [record] : []));
 
-function drawNode(scene: Scene, own: readonly string[], area: Omit<Rect, 'height'>, detail: Detail): void {
+function drawMachine(scene: Scene, own: readonly string[], area: Omit<Rect, 'height'>, detail: Detail): void {
   const { sheet, snapshot, machine } = scene;
   const inner = { x: area.x + PAD, width: area.width - 2 * PAD };
   const processes = { ...inner, y: area.y + HEADER_HEIGHT + PAD, height: detail.isBrief ? 44 : 92 };
   const list = { ...inner, y: processes.y + processes.height + 4, height: detail.images * ROW };
   const [podsY, columns] = [list.y + list.height + 3, detail.isBrief ? 1 : 2];
   const height = podsY + Math.ceil(detail.pods / columns) * 42 + 2 - area.y;
-  sheet.shape(
-    'box',
-    { ...area, height },
-    { fill: machine.isPowered ? 'card' : 'no-power', stroke: 'edge-strong', radius: 8 },
-  );
-  drawNodeHeader(sheet, snapshot.world, machine.name, area);
+  drawNode(sheet, snapshot.world, machine.name, { ...area, height });
   const chain = [machine.kubelet, machine.adapter, machine.runtime].filter((one) => one !== undefined);
   drawChain(scene, chain.slice(detail.isBrief ? 1 : 0), processes);
   const images = drawList(sheet, { images: imagesOn(scene), none: translate('nodeView')('flow.noImages') }, own, list);
@@ -130,7 +131,7 @@ function drawPull(scene: Scene, pushed: readonly string[], from: Point, to: Poin
   const label = translate('nodeView')(hasFailed ? 'flow.failed' : 'flow.pull');
   const points = from.x === to.x ? [from, to] : [from, { ...from, y }, { ...to, y }, to];
   sheet.line(points, { stroke: paint, strokeWidth: 2, arrow: true, dashed: hasFailed, flows });
-  sheet.text(label, { x: to.x + 8, y: to.y - 17, size: 12, bold: true, paint });
+  sheet.text(label, { x: to.x + 8, y: to.y - 17, ...LABEL, paint });
   sheet.say(`${machine.name}: ${label}`);
 }
 
@@ -162,16 +163,8 @@ export function imageFlowFigure(snapshot: Snapshot): Figure {
         registry,
       );
       if (pushed.length > 0) {
-        const points = [computer.width + 1, registry.x].map((x) => ({ x, y: 30 }));
-        sheet.line(points, { stroke: 'accent', strokeWidth: 2, arrow: true });
-        sheet.text(t('flow.push'), {
-          x: room.width / 2,
-          y: 10,
-          align: 'center',
-          size: 12,
-          bold: true,
-          paint: 'accent',
-        });
+        sheet.line(across(30, rightOf(computer), registry.x), ARROW);
+        sheet.text(t('flow.push'), { x: room.width / 2, y: 10, align: 'center', ...LABEL, paint: 'accent' });
       }
       const step = (room.width - 2 + PAD) / MAX_NODES;
       const linkX = (at: number): number => 1 + (at + 0.25) * step;
@@ -179,7 +172,7 @@ export function imageFlowFigure(snapshot: Snapshot): Figure {
         const area = { x: 1 + at * step, y: computer.height + (isBrief ? 27 : 33), width: step - PAD };
         const from = { x: linkX(MAX_NODES - 1), y: computer.height + 1 };
         drawPull({ ...node, sheet }, pushed, from, { x: linkX(at), y: area.y });
-        drawNode({ ...node, sheet }, [...built, ...pushed], area, detail);
+        drawMachine({ ...node, sheet }, [...built, ...pushed], area, detail);
       });
       return sheet.finish();
     },

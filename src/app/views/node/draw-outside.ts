@@ -1,5 +1,5 @@
 // What a node talks to: the API server and the image registry.
-import { Copy, Heart, HeartCrack, X } from 'lucide-react';
+import { Copy, Heart, HeartCrack, Warehouse, X } from 'lucide-react';
 import { inspectionOf, type ObjectRecord, type PullInspection } from '../../../protocol/index.ts';
 import { parseTime, SECOND_US } from '../../../protocol/time.ts';
 import { nodeHealthOf } from '../../../read-cluster/nodes.ts';
@@ -7,7 +7,7 @@ import { shortImage } from '../../../read-cluster/pod-status.ts';
 import { translate } from '../../i18n/index.ts';
 import { controllerTiming } from '../../../read-cluster/timings.ts';
 import type { Rect } from '../drawing/model.ts';
-import { drawBadge } from '../drawing/parts.ts';
+import { CARD, drawBadge, drawComponent, drawStatus, drawTitle } from '../drawing/parts.ts';
 import type { Scene } from './draw-pods.ts';
 import { isRunning, megabytes, registryOf } from './machine.ts';
 import { isMirror } from './pods.ts';
@@ -37,11 +37,12 @@ export function heartbeatOf({ snapshot: { world, atUs, topology }, machine }: Sc
 function drawHeartbeat({ sheet }: Scene, { seconds, graceSeconds, isLate }: Heartbeat, box: Rect): void {
   const t = translate('nodeView');
   const tone = seconds >= graceSeconds ? 'bad' : isLate ? 'wait' : 'ok';
+  const paint = isLate ? tone : 'ink-soft';
   const age = t('api.ago', { seconds });
   const description = `${age}. ${t('api.grace', { seconds: graceSeconds })}`;
   sheet.thing({ ...box, name: t('api.heartbeat'), description }, () => {
     sheet.icon(isLate ? HeartCrack : Heart, { x: box.x, y: box.y + 1 }, 14, tone);
-    sheet.text(age, { x: box.x + 18, y: box.y, size: 12, bold: isLate, maxWidth: box.width - 18, paint: tone });
+    sheet.text(age, { x: box.x + 18, y: box.y, size: 12, bold: isLate, maxWidth: box.width - 18, paint });
     const bar = { ...box, y: box.y + 19, height: 6 };
     sheet.shape('box', bar, { fill: 'well', radius: 3 });
     const width = bar.width * Math.max(0, 1 - seconds / graceSeconds);
@@ -115,27 +116,14 @@ export function drawApiServer(scene: Scene, area: Omit<Rect, 'height'>): number 
   const height = mirrorY - area.y + 4 + (mirrors.length > 0 ? 17 * rows + 2 : 0);
   const description = note || `Node ${machine.name}: ${conditions.join(', ')}`;
   const target = server && ({ target: { kind: 'actor', key: server.id } } as const);
-  sheet.shape(
-    'box',
-    { ...area, height },
-    server ? { fill: 'card', stroke: 'accent' } : { stroke: 'ink-soft', dashed: true },
-  );
-  sheet.thing({ ...area, height: beatY - area.y, name: 'kube-apiserver', description, ...target }, () => {
-    const at = { x: inner.x, maxWidth: inner.width };
-    sheet.text('kube-apiserver', {
-      ...at,
-      y: area.y + 6,
-      mono: true,
-      bold: true,
-      paint: server ? 'accent' : 'ink-soft',
-    });
-    if (note) sheet.paragraph(note, { ...at, y: area.y + 27, size: 12 });
-    conditions.forEach((text, index) =>
-      drawBadge(sheet, index === 0 ? `Node ${text}` : text, index === 0 ? tone : 'bad', {
-        ...at,
-        y: area.y + 27 + index * 24,
-      }),
-    );
+  const state = server ? 'running' : servers.length > 0 ? 'stopped' : 'absent';
+  const at = { x: inner.x, y: area.y + 27, maxWidth: inner.width };
+  const header = { name: 'kube-apiserver', description, ...target };
+  drawComponent(sheet, header.name, { ...area, height }, { state, header });
+  if (note) sheet.paragraph(note, { ...at, size: 12 });
+  conditions.forEach((text, index) => {
+    if (index === 0) drawStatus(sheet, `Node ${text}`, tone, { ...at, x: at.x - 3 });
+    else drawBadge(sheet, text, 'bad', { ...at, y: at.y + index * 24 });
   });
   sheet.say(`kube-apiserver: ${description}`);
   if (heartbeat) drawHeartbeat(scene, heartbeat, { ...inner, y: beatY, height: 28 });
@@ -169,10 +157,9 @@ export function drawRegistry(scene: Scene, area: Omit<Rect, 'height'>): Rect {
   sheet.thing(
     { ...box, name: t('registry.name'), description, ...(id && { target: { kind: 'actor', key: id } }) },
     () => {
-      sheet.shape('box', box, { fill: 'card', stroke: hasFailed ? 'bad-fill' : pull ? 'accent' : 'edge-strong' });
+      sheet.shape('box', box, { ...CARD, stroke: hasFailed ? 'bad-fill' : pull ? 'accent' : CARD.stroke });
       const at = { x: box.x + 9, maxWidth: box.width - 18 };
-      sheet.text(t('registry.name'), { ...at, y: box.y + 6, bold: true });
-      if (hasFailed) sheet.icon(X, { x: box.x + box.width - 24, y: box.y + 7 }, 16, 'bad');
+      drawTitle(sheet, hasFailed ? [X, 'bad'] : [Warehouse, 'ink-soft'], t('registry.name'), box);
       const largest = Math.max(1, ...layers.map(({ sizeBytes }) => sizeBytes));
       layers.slice(0, MAX_LAYERS).forEach(({ sizeBytes, isPresent }, index) => {
         const width = at.maxWidth * (0.25 + (0.75 * sizeBytes) / largest);

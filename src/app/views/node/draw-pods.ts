@@ -1,10 +1,10 @@
-import { Box, Container, SquareDashed } from 'lucide-react';
+import { Container, SquareDashed } from 'lucide-react';
 import { podStatusOf } from '../../../read-cluster/pod-status.ts';
 import { translate } from '../../i18n/index.ts';
 import { shortPodName } from '../../../read-cluster/pod-names.ts';
 import { shortNames } from '../../kit/names/short-names.ts';
-import type { Paint, Point, Rect } from '../drawing/model.ts';
-import { drawPod } from '../drawing/parts.ts';
+import type { Paint, Rect } from '../drawing/model.ts';
+import { CARD, drawPod } from '../drawing/parts.ts';
 import type { Sheet } from '../drawing/sheet.ts';
 import type { Snapshot } from '../drawing/snapshot.ts';
 import { isRunning, type Machine } from './machine.ts';
@@ -51,18 +51,18 @@ function drawContainers({ sheet }: Scene, pod: LocalPod, box: Rect, room: number
     const width = hasNames ? named(name) : CHIP;
     x -= width + 3;
     const chip = { x, y: box.y + 8, width, height: CHIP };
-    sheet.shape('box', chip, { fill: 'card', stroke: isAlive ? 'ok-fill' : 'ink-soft', dashed: !isAlive, radius: 4 });
+    sheet.shape('box', chip, { ...CARD, ...(!isAlive && { stroke: 'ink-soft', dashed: true }), radius: 4 });
     sheet.icon(icon, { x: x + 5, y: chip.y + 5 }, 14, isAlive ? 'ok' : 'ink-soft');
     if (hasNames) sheet.text(name, { x: x + CHIP - 1, y: chip.y + 4, paint: 'ink', ...SMALL });
   }
   return x;
 }
 
-function describe(pod: LocalPod, status: string): string {
+/** Says what a pod's icons are, since their names don't always fit. */
+function contentsOf(pod: LocalPod): string {
   const t = translate('nodeView');
   const containers = pod.containers.map((one) => `${one.name} (${t(isUp(one) ? 'pod.running' : 'pod.notRunning')})`);
   return [
-    status,
     pod.ip === undefined ? t('pod.noSandbox') : t('pod.sandbox', { ip: pod.ip || 'hostNetwork' }),
     ...(containers.length > 0 ? [t('pod.containers', { names: containers.join(', ') })] : []),
     ...(pod.record ? [] : [t('pod.notInApi')]),
@@ -81,35 +81,22 @@ export function drawLocalPod(scene: Scene, pod: LocalPod, box: Rect, label: stri
     const notes = [isStatic ? t('pod.static') : pod.record ? pod.ip : t('pod.notInApi')];
     const detail = [status, ...notes].filter(Boolean).join(' · ');
     const wanted = Math.max(sheet.widthOf(label, { bold: true }), sheet.widthOf(detail, SMALL));
-    const end = drawContainers(scene, pod, box, box.width - wanted - 40);
-    const text = { x: box.x + 26, maxWidth: end - box.x - 28, ...ink };
-    sheet.icon(Box, { x: box.x + 7, y: box.y + 5 }, 14, paint);
+    const end = drawContainers(scene, pod, box, box.width - wanted - 22);
+    const text = { x: box.x + 7, maxWidth: end - box.x - 9, ...ink };
+    const line = sheet.widthOf(detail, SMALL) <= text.maxWidth ? detail : status.split(' (')[0]!;
     sheet.text(label, { ...text, y: box.y + 3, bold: true });
-    const line = { ...text, x: box.x + 8, y: box.y + 20, maxWidth: text.maxWidth + 18, ...SMALL };
-    sheet.text(sheet.widthOf(detail, SMALL) <= line.maxWidth ? detail : status.split(' (')[0]!, line);
+    sheet.text(line, { ...text, y: box.y + 20, ...SMALL });
   };
-  sheet.say(`${pod.name}: ${describe(pod, status)}`);
+  const note = contentsOf(pod);
+  sheet.say(`${pod.name}: ${status}. ${note}`);
   if (pod.record) {
     const isStale = machine.isPowered && !isAlive && podStatusOf(pod.record).tone === 'ok';
-    return drawPod(sheet, snapshot.world, pod.record, box, { draw: face, ...(isStale && { state: 'wait' }) });
+    return drawPod(sheet, snapshot.world, pod.record, box, { draw: face, note, ...(isStale && { state: 'wait' }) });
   }
-  sheet.thing({ ...box, name: pod.name, description: describe(pod, status) }, () => {
+  sheet.thing({ ...box, name: pod.name, description: `${status}. ${note}` }, () => {
     sheet.shape('box', box, { fill: isAlive ? 'done' : 'card', stroke: 'done', strokeWidth: 2 });
     face(isAlive ? 'on-color' : 'ink');
   });
-}
-
-/** Explains the icons in a pod, whose names don't always fit. Returns the bottom. */
-export function drawLegend({ sheet }: Scene, { x, y }: Point): number {
-  const t = translate('nodeView');
-  for (const [icon, key] of [
-    [SquareDashed, 'sandbox'],
-    [Container, 'container'],
-  ] as const) {
-    sheet.icon(icon, { x, y: y + 1 }, 14, 'ink-soft');
-    x += sheet.text(t(`legend.${key}`), { x: x + 18, y, paint: 'ink-soft', ...SMALL }).width + 32;
-  }
-  return y + 20;
 }
 
 /** Draws pods in a grid. Returns the bottom. */
@@ -119,7 +106,7 @@ export function drawPodGrid(scene: Scene, pods: readonly LocalPod[], area: Omit<
   const width = (area.width + 5) / columns - 5;
   const labels = shortNames(
     pods.map(({ name }) => shortPodName(name)),
-    (text) => sheet.widthOf(text, { bold: true }) <= width - 2 * CHIP - 40,
+    (text) => sheet.widthOf(text, { bold: true }) <= width - 2 * CHIP - 22,
   );
   pods.forEach((pod, at) => {
     const [x, y] = [area.x + (at % columns) * (width + 5), area.y + Math.floor(at / columns) * POD_STEP];

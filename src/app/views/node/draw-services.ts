@@ -1,11 +1,12 @@
-import { Check, Cog, Ellipsis, Network, Route, X, type LucideIcon } from 'lucide-react';
+import { Check, Ellipsis, X, type LucideIcon } from 'lucide-react';
 import { inspectionOf, type ActorRecord, type CriCallInspection } from '../../../protocol/index.ts';
 import { SECOND_US } from '../../../protocol/time.ts';
 import { translate } from '../../i18n/index.ts';
 import { shortPodName } from '../../../read-cluster/pod-names.ts';
 import type { Tone } from '../../ui/index.ts';
+import { rightOf } from '../../kit/look/geometry.ts';
 import type { Rect } from '../drawing/model.ts';
-import { drawBadge } from '../drawing/parts.ts';
+import { across, ARROW, drawComponent, drawStatus, IDLE, NOTE } from '../drawing/parts.ts';
 import type { Scene } from './draw-pods.ts';
 import { isRunning, reachesRuntime } from './machine.ts';
 
@@ -48,12 +49,9 @@ function kubeletNote({ machine }: Scene): string {
 /** Draws a service's card with its name, and whatever `draw` adds. */
 function drawService(scene: Scene, actor: ActorRecord, box: Rect, description: string, draw: () => void): void {
   const { sheet, machine } = scene;
-  const isUp = isRunning(machine, actor);
   const name = actor.component;
   sheet.thing({ ...box, name, description, target: { kind: 'actor', key: actor.id } }, () => {
-    sheet.shape('box', box, { fill: 'card', stroke: isUp ? 'accent-edge' : 'bad-fill', dashed: !isUp });
-    sheet.icon(Cog, { x: box.x + 8, y: box.y + 7 }, 15, isUp ? 'accent' : 'bad');
-    sheet.text(name, { x: box.x + 28, y: box.y + 6, mono: true, bold: true });
+    drawComponent(sheet, name, box, { state: isRunning(machine, actor) ? 'running' : 'stopped' });
     draw();
   });
   sheet.say(`${name}: ${description}`);
@@ -68,8 +66,10 @@ function drawKubelet(scene: Scene, box: Rect): void {
     : inspectionOf(machine.kubelet, 'kubelet')?.problem;
   drawService(scene, machine.kubelet, box, [state, note, problem].filter(Boolean).join('. '), () => {
     const at = { x: box.x + 8, maxWidth: box.width - 14 };
-    drawBadge(sheet, state, tone, { ...at, y: box.y + 27 });
-    if (box.height === SERVICE_HEIGHT) sheet.paragraph(note, { ...at, y: box.y + 53, size: 12 });
+    const hasNote = box.height === SERVICE_HEIGHT;
+    const hasState = tone !== 'ok' || !hasNote;
+    if (hasState) drawStatus(sheet, state, tone, { ...at, y: box.y + 27 });
+    if (hasNote) sheet.paragraph(note, { ...at, y: box.y + (hasState ? 53 : 29), size: 12 });
   });
 }
 
@@ -83,13 +83,13 @@ function drawRuntime(scene: Scene, box: Rect, calls: readonly CriCallInspection[
   drawService(scene, machine.runtime, box, description, () => {
     const at = { x: box.x + 8, maxWidth: box.width - 14, size: 12 } as const;
     if (tone !== 'ok' || calls.length === 0 || box.height < SERVICE_HEIGHT)
-      return void drawBadge(sheet, state, tone, { ...at, y: box.y + 27 });
+      return drawStatus(sheet, state, tone, { ...at, y: box.y + 27 });
     sheet.text(t('cri.for', { pod }), { ...at, y: box.y + 23, paint: 'ink-soft' });
     calls.forEach(({ method, result }, index) => {
       const [icon, paint] = CALLS[result];
       const y = box.y + 39 + index * 16;
       sheet.icon(icon, { x: at.x, y: y + 2 }, 13, paint);
-      sheet.text(method, { x: at.x + 17, y, size: 12, mono: true, bold: result !== 'done', paint });
+      sheet.text(method, { x: at.x + 17, y, size: 12, mono: true, ...(result !== 'done' && { bold: true, paint }) });
     });
   });
 }
@@ -111,14 +111,10 @@ export function drawServices(scene: Scene, { x, y, width, height }: Rect): { kub
   const calls = callsOf(scene);
   const isLinked = isRunning(machine, machine.kubelet) && reachesRuntime(machine);
   const flows = calls.some(({ result }) => result === 'pending');
-  const points = [kubelet.x + kubelet.width, runtime.x].map((end) => ({ x: end, y: y + height / 2 + 2 }));
-  sheet.line(
-    points,
-    isLinked ? { stroke: 'accent', strokeWidth: 2, arrow: true, flows } : { stroke: 'wire', dashed: true },
-  );
-  const link = { x: points[0]!.x, y: y + height / 2 - 22, width: CRI_GAP, height: 32 };
+  sheet.line(across(y + height / 2 + 2, rightOf(kubelet), runtime.x), isLinked ? { ...ARROW, flows } : IDLE);
+  const link = { x: rightOf(kubelet), y: y + height / 2 - 22, width: CRI_GAP, height: 32 };
   sheet.thing({ ...link, name: 'CRI', description: translate('nodeView')('cri.about') }, () =>
-    sheet.text('CRI', { x: link.x + CRI_GAP / 2, y: link.y + 2, align: 'center', size: 12, paint: 'ink-soft' }),
+    sheet.text('CRI', { x: link.x + CRI_GAP / 2, y: link.y + 2, align: 'center', ...NOTE }),
   );
   drawKubelet(scene, kubelet);
   drawRuntime(scene, runtime, calls);
@@ -132,38 +128,17 @@ export function drawNetwork(scene: Scene, { x, y, width }: Omit<Rect, 'height'>)
   const [cni, proxy] = ['cni', 'kube-proxy'].map((name) => snapshot.world.get('actors', `${machine.name}/${name}`));
   const rules = inspectionOf(proxy, 'kube-proxy')?.rules;
   const parts = [
-    {
-      name: 'CNI',
-      icon: Network,
-      actor: machine.host.hasNetwork ? cni : undefined,
-      fact: machine.runtimeState?.podCidr,
-    },
-    {
-      name: 'kube-proxy',
-      icon: Route,
-      actor: proxy,
-      fact: rules !== undefined && t('network.rules', { count: rules }),
-    },
+    { name: 'CNI', actor: machine.host.hasNetwork ? cni : undefined, fact: machine.runtimeState?.podCidr },
+    { name: 'kube-proxy', actor: proxy, fact: rules !== undefined && t('network.rules', { count: rules }) },
   ];
-  parts.forEach(({ name, icon, actor, fact }, at) => {
+  parts.forEach(({ name, actor, fact }, at) => {
     const box = { x: x + (at * (width + 5)) / 2, y, width: (width - 5) / 2, height: NETWORK_HEIGHT };
     const [state, tone] = actor ? stateOf(scene, actor) : ([t('network.missing'), 'wait'] as const);
     const note = (tone === 'ok' && fact) || state;
     const description = `${note}. ${t(at === 0 ? 'network.cni' : 'network.proxy')}`;
-    sheet.thing({ ...box, name, description, ...(actor && { target: { kind: 'actor', key: actor.id } }) }, () => {
-      const isUp = tone === 'ok';
-      sheet.shape('box', box, {
-        fill: 'card',
-        stroke: isUp ? 'edge-strong' : `${tone}-fill`,
-        dashed: !isUp,
-        radius: 6,
-      });
-      sheet.icon(icon, { x: box.x + 6, y: y + 5 }, 14, isUp ? 'accent' : tone);
-      const title = sheet.text(name, { x: box.x + 24, y: y + 4, size: 12, mono: true, bold: true });
-      const end = { x: box.x + box.width - 6, y: y + 4, align: 'end', size: 12 } as const;
-      if (sheet.widthOf(note, end) <= box.width - title.width - 34)
-        sheet.text(note, { ...end, paint: isUp ? 'ink-soft' : tone });
-    });
+    sheet.thing({ ...box, name, description, ...(actor && { target: { kind: 'actor', key: actor.id } }) }, () =>
+      drawComponent(sheet, name, box, { note, state: !actor ? 'absent' : tone === 'ok' ? 'running' : 'stopped' }),
+    );
     sheet.say(`${name}: ${note}`);
   });
 }

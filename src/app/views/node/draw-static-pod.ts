@@ -1,8 +1,8 @@
 import { Container, Copy, FileText, type LucideIcon } from 'lucide-react';
 import { translate } from '../../i18n/index.ts';
-import { clamp } from '../../kit/look/geometry.ts';
+import { clamp, rightOf } from '../../kit/look/geometry.ts';
 import type { Outline, Style, Thing } from '../drawing/model.ts';
-import { drawNodeHeader, HEADER_HEIGHT } from '../drawing/parts.ts';
+import { across, ARROW, CARD, down, drawComponent, drawNode, HEADER_HEIGHT } from '../drawing/parts.ts';
 import type { Sheet } from '../drawing/sheet.ts';
 import { recreatedOf } from './draw-outside.ts';
 import type { Scene } from './draw-pods.ts';
@@ -17,8 +17,8 @@ function drawPart(sheet: Sheet, part: Thing, outline: Outline, icon: LucideIcon,
   const top = y + (height - size - 38) / 2;
   const text = { x: x + width / 2, align: 'center', maxWidth: width - 4 } as const;
   sheet.thing(part, () => {
-    sheet.shape(outline, part, { strokeWidth: 2, ...style });
-    if (size > 0) sheet.icon(icon, { x: text.x - size / 2, y: top - 2 }, size, style.stroke);
+    sheet.shape(outline, part, style);
+    if (size > 0) sheet.icon(icon, { x: text.x - size / 2, y: top - 2 }, size, 'ink-soft');
     sheet.text(name, { ...text, y: top + size, size: width < 160 ? 13 : 15, bold: true, struck: style === GONE });
     sheet.text(description, { ...text, y: top + size + 21, size: width < 160 ? 12 : 13 });
   });
@@ -30,10 +30,9 @@ function drawMirror(scene: Scene, { id, record }: LocalPod, height: number): voi
   const { sheet } = scene;
   const t = translate('nodeView');
   const { width } = sheet.room;
-  sheet.shape('box', { x: 1, y: 1, width: width - 2, height: height + 30 }, { fill: 'accent-soft', stroke: 'accent' });
-  sheet.text('kube-apiserver', { x: 10, y: 5, mono: true, bold: true, paint: 'accent' });
+  drawComponent(sheet, 'kube-apiserver', { x: 1, y: 1, width: width - 2, height: height + 33 });
   const isNew = recreatedOf(scene, [`pods/${id}`]) !== undefined;
-  const box = { x: 0.33 * width, y: 24, width: 0.34 * width, height, name: t('static.object') };
+  const box = { x: 0.33 * width, y: 28, width: 0.34 * width, height, name: t('static.object') };
   const old = { ...box, x: 8, width: box.x - 20, description: t('static.deleted') };
   if (isNew) drawPart(sheet, old, 'document', Copy, GONE);
   const description = !record
@@ -41,8 +40,7 @@ function drawMirror(scene: Scene, { id, record }: LocalPod, height: number): voi
     : isNew
       ? t('static.recreated')
       : record.object.metadata.name!.replace(`-${scene.machine.name}`, '');
-  const style = record ? ({ fill: 'card', stroke: 'accent' } as const) : GONE;
-  drawPart(sheet, { ...box, description, part: 'machine/mirror' }, 'document', Copy, style);
+  drawPart(sheet, { ...box, description, part: 'machine/mirror' }, 'document', Copy, record ? CARD : GONE);
 }
 
 /** Draws one static pod: the kubelet between its manifest and its container, and its mirror pod above them. */
@@ -53,39 +51,22 @@ export function drawStaticPod(scene: Scene, pod: LocalPod): void {
   const height = clamp((sheet.room.height - 96) / 2, 44, 120);
   drawMirror(scene, pod, height);
   const frame = { x: 0, y: height + 48, width, height: HEADER_HEIGHT + height + 16 };
-  sheet.shape('box', frame, { fill: 'card', stroke: 'edge-strong', radius: 8 });
-  drawNodeHeader(sheet, snapshot.world, machine.name, frame, { note: '' });
+  drawNode(sheet, snapshot.world, machine.name, frame, { note: '' });
   const box = { x: 5, y: frame.y + HEADER_HEIGHT + 8, width: 0.34 * width, height };
   const file = { ...box, name: t('static.file'), description: pod.file!, part: 'machine/manifest' } as const;
-  drawPart(sheet, file, 'document', FileText, { fill: 'well', stroke: 'done-fill' });
+  drawPart(sheet, file, 'document', FileText, CARD);
   const running = pod.containers.find(isUp);
   const description = running ? t('static.running', { count: running.attempt }) : t('pod.notRunning');
-  const container = { ...box, x: width - box.width - 5, name: t('legend.container'), description };
-  drawPart(
-    sheet,
-    { ...container, part: 'machine/container' },
-    'box',
-    Container,
-    running ? { fill: 'ok-soft', stroke: 'ok' } : GONE,
+  const container = { ...box, x: width - box.width - 5, name: t('static.container'), description };
+  drawPart(sheet, { ...container, part: 'machine/container' }, 'box', Container, running ? CARD : GONE);
+  const [x, y] = [width / 2, box.y + height / 2];
+  const kubelet = { x: x - 43, y: y - 16, width: 86, height: 32 };
+  const state = isRunning(machine, machine.kubelet) ? 'running' : 'stopped';
+  sheet.thing({ ...kubelet, name: 'kubelet', target: { kind: 'actor', key: machine.kubelet.id } }, () =>
+    drawComponent(sheet, 'kubelet', kubelet, { state }),
   );
-  const [x, y, half] = [width / 2, box.y + height / 2, Math.max(30, 0.08 * width)];
-  const kubelet = { x: x - half, y: y - 20, width: 2 * half, height: 40 };
-  const link = isRunning(machine, machine.kubelet) ? ({ stroke: 'accent', strokeWidth: 2 } as const) : GONE;
-  sheet.thing({ ...kubelet, name: 'kubelet', target: { kind: 'actor', key: machine.kubelet.id } }, () => {
-    sheet.shape('box', kubelet, { fill: 'card', ...link });
-    sheet.text('kubelet', { x, y: y - 9, align: 'center', size: width < 500 ? 12 : 15, mono: true, bold: true });
-  });
-  const arrow = { ...link, arrow: true };
-  sheet.line(
-    [box.x + box.width, x - half].map((end) => ({ x: end, y })),
-    arrow,
-  );
-  sheet.line(
-    [x + half, container.x].map((end) => ({ x: end, y })),
-    arrow,
-  );
-  sheet.line(
-    [kubelet.y, height + 25].map((end) => ({ x, y: end })),
-    arrow,
-  );
+  const arrow = state === 'running' ? ARROW : { ...GONE, arrow: true };
+  sheet.line(across(y, rightOf(box), kubelet.x), arrow);
+  sheet.line(across(y, rightOf(kubelet), container.x), arrow);
+  sheet.line(down(x, kubelet.y, height + 29), arrow);
 }

@@ -3,10 +3,10 @@ import { usesKubeadm } from '../../../protocol/index.ts';
 import { keyOf } from '../../../read-cluster/objects.ts';
 import { podStatusOf } from '../../../read-cluster/pod-status.ts';
 import { translate } from '../../i18n/index.ts';
-import { clamp } from '../../kit/look/geometry.ts';
+import { clamp, rightOf } from '../../kit/look/geometry.ts';
 import { shortNames } from '../../kit/names/short-names.ts';
 import type { Drawing, Figure, Level, Point, Rect } from '../drawing/model.ts';
-import { drawNodeHeader, HEADER_HEIGHT } from '../drawing/parts.ts';
+import { across, ARROW, drawNode, HEADER_HEIGHT, IDLE, NOTE } from '../drawing/parts.ts';
 import { Sheet } from '../drawing/sheet.ts';
 import type { Snapshot } from '../drawing/snapshot.ts';
 import { closeUpFigure } from './close-up.ts';
@@ -23,7 +23,7 @@ import {
   PATH,
 } from './draw-disk.ts';
 import { drawApiServer, drawRegistry, heartbeatOf, pullOf } from './draw-outside.ts';
-import { drawLegend, drawLocalPod, drawPodGrid, POD_HEIGHT, POD_STEP, type Scene } from './draw-pods.ts';
+import { drawLocalPod, drawPodGrid, POD_HEIGHT, POD_STEP, type Scene } from './draw-pods.ts';
 import { BRIEF_SERVICE_HEIGHT, drawNetwork, drawServices, NETWORK_HEIGHT, SERVICE_HEIGHT } from './draw-services.ts';
 import { isRunning, readMachine } from './machine.ts';
 import { readPods, type LocalPod, type Manifest } from './pods.ts';
@@ -62,19 +62,11 @@ function drawManifest(
   const description = !exists ? t('file.removed') : (error ?? t(pod ? 'file.manifest' : 'file.unread'));
   const row = { x: folder.x + 6, y: y - 10, width: fileWidth(folder, box) };
   const end = drawFile(sheet, { name: file, label, exists, description, isBad: error !== undefined }, row);
-  const points = [end + 2, box.x - 1].map((x) => ({ x, y }));
-  if (pod && exists) sheet.line(points, { stroke: 'accent', strokeWidth: 2, arrow: true });
-  else sheet.line(points, { stroke: 'wire', dashed: true });
+  sheet.line(across(y, end + 2, box.x - 1), pod && exists ? ARROW : IDLE);
   if (pod) return drawLocalPod(scene, pod, box, pod.name.replace(`-${machine.name}`, ''));
   sheet.shape('box', box, { stroke: error ? 'bad-fill' : 'wire', dashed: true });
-  const text = {
-    x: box.x + 8,
-    y: y - 8,
-    maxWidth: box.width - 14,
-    size: 12,
-    paint: error ? 'bad' : 'ink-soft',
-  } as const;
-  sheet.text(t(error ? 'file.invalid' : 'file.unread'), text);
+  const text = { x: box.x + 8, y: y - 8, maxWidth: box.width - 14, ...NOTE };
+  sheet.text(t(error ? 'file.invalid' : 'file.unread'), error ? { ...text, paint: 'bad' } : text);
 }
 
 /** Draws the static pod directory in `folder`, with each file level with its pod in `column`. Returns its bottom. */
@@ -84,7 +76,7 @@ function drawManifests(scene: Scene, manifests: readonly Manifest[], folder: Col
   drawFolder(sheet, MANIFESTS, { ...folder, height });
   if (manifests.length === 0) {
     const none = translate('nodeView')('file.none');
-    sheet.text(none, { x: folder.x + 6, y: folder.y + FOLDER_TOP, size: 12, paint: 'ink-soft' });
+    sheet.text(none, { x: folder.x + 6, y: folder.y + FOLDER_TOP, ...NOTE });
     sheet.say(`${MANIFESTS}: ${none}`);
   }
   const fits = (text: string): boolean => sheet.widthOf(text, PATH) <= fileWidth(folder, column) - 21;
@@ -109,13 +101,13 @@ function drawOthers(scene: Scene, { isEmpty, others }: Pods, column: Column, det
     const note = translate('nodeView')('preset');
     const y = drawPodGrid(scene, others, column);
     sheet.say(note);
-    return y + 6 + sheet.paragraph(note, { x: column.x, y, maxWidth: column.width, size: 12, paint: 'ink-soft' });
+    return y + 6 + sheet.paragraph(note, { x: column.x, y, maxWidth: column.width, ...NOTE });
   }
-  if (!isEmpty) return drawLegend(scene, { x: column.x + 4, y: drawPodGrid(scene, others, column) });
+  if (!isEmpty) return drawPodGrid(scene, others, column);
   const none = translate('nodeView')('pod.none');
-  sheet.shape('box', { ...column, height: POD_HEIGHT }, { stroke: 'wire', dashed: true });
+  sheet.shape('box', { ...column, height: POD_HEIGHT }, IDLE);
   const center = { x: column.x + column.width / 2, y: column.y + 12, align: 'center' } as const;
-  sheet.text(none, { ...center, size: 12, paint: 'ink-soft' });
+  sheet.text(none, { ...center, ...NOTE });
   sheet.say(none);
   return column.y + POD_STEP;
 }
@@ -125,8 +117,8 @@ function drawUplink(scene: Scene, points: readonly Point[]): void {
   const { sheet, machine } = scene;
   const heartbeat = heartbeatOf(scene);
   if (heartbeat && !heartbeat.isLate && isRunning(machine, machine.kubelet))
-    return sheet.line(points, { stroke: 'accent', strokeWidth: 2, arrow: true, flows: true });
-  sheet.line(points, { stroke: 'wire', dashed: true });
+    return sheet.line(points, { ...ARROW, flows: true });
+  sheet.line(points, IDLE);
   const end = points.at(-1)!;
   if (heartbeat) sheet.icon(X, { x: end.x - 21, y: end.y - 9 }, 18, 'bad');
 }
@@ -136,8 +128,8 @@ function drawFiles(scene: Scene, pods: Pods, left: Omit<Column, 'y'>, column: Co
   const { sheet, machine } = scene;
   const configY = isBrief ? HEADER_HEIGHT + 4 : drawGauges(scene, { ...left, y: HEADER_HEIGHT + 8 }) + 2;
   const configEnd = drawConfig(scene, { ...left, y: configY });
-  const config = [configEnd + 4, column.x].map((x) => ({ x, y: configY + FOLDER_TOP + 10 }));
-  if (machine.host.hasConfig) sheet.line(config, { stroke: 'accent', strokeWidth: 2, arrow: true });
+  const config = across(configY + FOLDER_TOP + 10, configEnd + 4, column.x);
+  if (machine.host.hasConfig) sheet.line(config, ARROW);
   const y = drawManifests(scene, pods.manifests, { ...left, y: configY + CONFIG_HEIGHT + 6 }, column);
   return drawCertificate(scene, { ...left, y });
 }
@@ -166,22 +158,10 @@ function drawWide(scene: Scene, pods: Pods, frame: Column, detail: Detail): numb
   const right = { x: frame.width + GUTTER, width: width - frame.width - GUTTER - 1 };
   const registry = drawRegistry(scene, { ...right, y: drawApiServer(scene, { ...right, y: 1 }) + 10 });
   const [fromX, overY] = [kubelet.x + kubelet.width / 2, top - 9];
-  drawUplink(scene, [
-    { x: fromX, y: top },
-    { x: fromX, y: overY },
-    { x: right.x, y: overY },
-  ]);
+  drawUplink(scene, [{ x: fromX, y: top }, ...across(overY, fromX, right.x)]);
   const [turnX, fromY, toY] = [frame.width + GUTTER / 2, registry.y + 16, runtime.y + 0.7 * runtime.height];
-  const download = [
-    { x: right.x, y: fromY },
-    { x: turnX, y: fromY },
-    { x: turnX, y: toY },
-    { x: runtime.x + runtime.width, y: toY },
-  ];
-  sheet.line(
-    download,
-    pullOf(scene) ? { stroke: 'accent', strokeWidth: 2, arrow: true, flows: true } : { stroke: 'wire', dashed: true },
-  );
+  const download = [...across(fromY, right.x, turnX), ...across(toY, turnX, rightOf(runtime))];
+  sheet.line(download, pullOf(scene) ? { ...ARROW, flows: true } : IDLE);
   return Math.max(bottom, diskEnd) + 4;
 }
 
@@ -216,16 +196,11 @@ function layOut(scene: Scene, pods: Pods, isNarrow: boolean, detail: Detail): Dr
   const frame = { x: 0, y: 0, width: room.width - (isNarrow ? 0 : GUTTER + clamp(room.width / 5, 150, 180)) };
   const problem = machine.node && !machine.host.hasNetwork ? `${machine.node.node!.status}: ${t('noNetwork')}` : '';
   const note = !machine.isPowered ? '' : machine.node ? problem : t('notJoined');
-  drawNodeHeader(sheet, snapshot.world, name, frame, note ? { note } : {});
   sheet.say(`${name}: ${note || (machine.isPowered ? machine.node!.node!.status : translate('views')('noPower'))}`);
   const height = (isNarrow ? drawNarrow : drawWide)(scene, pods, frame, detail);
-  // The machine's outline goes behind everything, but its height is known only now.
+  // The machine's card goes behind everything, but its height is known only now.
   const back = new Sheet(room);
-  back.shape(
-    'box',
-    { ...frame, height },
-    { fill: machine.isPowered ? 'card' : 'no-power', stroke: 'edge-strong', radius: 8 },
-  );
+  drawNode(back, snapshot.world, name, { ...frame, height }, note ? { note } : {});
   const [behind, drawing] = [back.finish(), sheet.finish()];
   return { ...drawing, height: Math.max(behind.height, drawing.height), items: [...behind.items, ...drawing.items] };
 }

@@ -1,6 +1,6 @@
 import { X } from 'lucide-react';
 import type { Point } from '../drawing/model.ts';
-import { badgeWidth, drawBadge } from '../drawing/parts.ts';
+import { badgeWidth, drawStatus, NOTE } from '../drawing/parts.ts';
 import type { Sheet } from '../drawing/sheet.ts';
 import type { Card, Row } from './cards.ts';
 
@@ -80,9 +80,9 @@ export function measureCard(sheet: Sheet, card: Card, outerWidth: number) {
     const [x, y] = [corner.x + PADDING, corner.y];
     const title = sheet.text(name, { x, y: y + 5, ...NAME, maxWidth: beside });
     const at = isDetailBelow ? { x, y: y + 25, maxWidth: width } : { x: x + title.width + 8, y: y + 8 };
-    sheet.text(detail, { ...at, size: 12, paint: 'ink-soft' });
+    sheet.text(detail, { ...at, ...NOTE });
     const badgeAt = isBadgeBelow ? { x, y: y + top - 23 } : { x: x + width - badge, y: y + 5 };
-    if (state) drawBadge(sheet, state.text, state.tone, { ...badgeAt, maxWidth: badge });
+    if (state) drawStatus(sheet, state.text, state.tone, { ...badgeAt, maxWidth: badge });
     for (const { row, lines, maxWidth, ...offset } of placed) {
       const [left, line] = [x + offset.x + (row.icon ? 17 : 0), y + offset.y];
       const paint = row.paint ?? 'ink';
@@ -93,7 +93,7 @@ export function measureCard(sheet: Sheet, card: Card, outerWidth: number) {
       const [start, length] = [Math.min(maxWidth, figureX + 4), figureWidth(row, columnWidth)];
       drawFigure(sheet, row, { x: left + start, y: line }, length);
       if (row.caption && sheet.widthOf(row.caption, { size: 12 }) + 4 <= maxWidth - start)
-        sheet.text(row.caption, { x: left + start + length + 4, y: line, size: 12, paint: 'ink-soft' });
+        sheet.text(row.caption, { x: left + start + length + 4, y: line, ...NOTE });
     }
   };
   return { height: Math.max(...bottoms) + 5, draw };

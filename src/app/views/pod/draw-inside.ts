@@ -1,5 +1,7 @@
 import { translate } from '../../i18n/index.ts';
+import { rightOf } from '../../kit/look/geometry.ts';
 import type { Paint, Rect } from '../drawing/model.ts';
+import { across, CARD, down, IDLE, NOTE } from '../drawing/parts.ts';
 import type { Sheet } from '../drawing/sheet.ts';
 import { containerCard, volumeCard, type Card } from './cards.ts';
 import type { ContainerFacts } from './containers.ts';
@@ -13,6 +15,8 @@ const LEAST_WIDTH = 160;
 const BUS = 20;
 const WIRE_PITCH = 8;
 const FOLDER_TAB = 7;
+const LOCALHOST = { stroke: 'ink-soft', strokeWidth: 2 } as const;
+const ADDRESS = { ...NOTE, mono: true } as const;
 
 type Part = { readonly card: Card } & ({ readonly container: ContainerFacts } | { readonly volume: VolumeFacts });
 
@@ -25,28 +29,13 @@ const describe = ({ detail, state, rows }: Card): string =>
 function drawLocalhost(sheet: Sheet, row: readonly (readonly [ContainerFacts, Rect])[], area: Rect): void {
   const y = row[0]![1].y - BUS + 2;
   const last = row.at(-1)![1];
-  const label = sheet.text('localhost', {
-    x: last.x + last.width,
-    y: y - 4,
-    align: 'end',
-    size: 12,
-    mono: true,
-    bold: true,
-    paint: 'accent',
-  });
-  const style = { stroke: 'accent', strokeWidth: 2 } as const;
-  sheet.line(
-    [area.x - 5, label.x - 5].map((x) => ({ x, y })),
-    style,
-  );
+  const label = sheet.text('localhost', { x: rightOf(last), y: y - 4, align: 'end', bold: true, ...ADDRESS });
+  sheet.line(across(y, area.x - 5, label.x - 5), LOCALHOST);
   for (const [{ last: reading, phase }, box] of row) {
     const isAlive = reading && !reading.exit && phase && phase.state !== 'noPower';
-    sheet.line(
-      [y, box.y].map((at) => ({ x: box.x + 20, y: at })),
-      isAlive ? style : { stroke: 'wire', dashed: true },
-    );
+    sheet.line(down(box.x + 20, y, box.y), isAlive ? LOCALHOST : IDLE);
     const ports = isAlive ? reading.ports.map((port) => `:${port}`).join(' ') : '';
-    sheet.text(ports, { x: box.x + 26, y: y + 2, size: 12, mono: true, paint: 'accent', maxWidth: box.width - 100 });
+    sheet.text(ports, { x: box.x + 26, y: y + 2, maxWidth: box.width - 100, ...ADDRESS });
   }
 }
 
@@ -59,15 +48,7 @@ function drawMounts(sheet: Sheet, boxes: ReadonlyMap<string, Rect>, volumes: rea
     for (const { container } of mounts) {
       const to = boxes.get(`container ${container}`)!;
       const x = to.x + to.width - 24 - 14 * at;
-      sheet.line(
-        [
-          { x: start, y: bottom },
-          { x: start, y },
-          { x, y },
-          { x, y: bottom },
-        ],
-        { stroke: 'ink-soft' },
-      );
+      sheet.line([...down(start, bottom, y), ...down(x, y, bottom)], { stroke: 'ink-soft' });
       sheet.shape('pill', { x: x - 3.5, y: bottom - 3.5, width: 7, height: 7 }, { fill: 'ink-soft' });
     }
   });
@@ -101,8 +82,8 @@ function volumePart(volume: VolumeFacts, hasWires: boolean): Part {
 
 function drawContainerBox(sheet: Sheet, box: Rect, card: Part['card'], isPressed: boolean): void {
   const { tone } = card.state!;
-  const stroke: Paint = tone === 'bad' ? 'bad-fill' : isPressed ? 'ink' : 'edge-strong';
-  const fill = tone === 'bad' ? 'bad-soft' : tone === 'ok' ? 'well' : 'card';
+  const stroke: Paint = tone === 'bad' ? 'bad-fill' : isPressed ? 'accent' : CARD.stroke;
+  const fill = tone === 'bad' ? 'bad-soft' : CARD.fill;
   sheet.shape('box', box, { fill, stroke, dashed: tone === 'wait' || tone === 'done' });
 }
 
@@ -148,7 +129,7 @@ export function drawInside(
       sheet.say(`${name}: ${description}`);
       if ('volume' in part)
         return sheet.thing({ ...box, name, description }, () => {
-          sheet.shape('folder', box, { fill: 'well', stroke: 'done-fill' });
+          sheet.shape('folder', box, { ...CARD, fill: 'well' });
           draw({ ...box, y: y + FOLDER_TAB });
         });
       plugged.push([part.container, box]);
@@ -163,11 +144,7 @@ export function drawInside(
     y += height + 6;
   }
   const lowest = boxes.get(`container ${containers.at(-1)!.spec.name}`)!.y - BUS + 2;
-  if (lowest > area.y + 2)
-    sheet.line(
-      [area.y + 2, lowest].map((at) => ({ x: area.x - 5, y: at })),
-      { stroke: 'accent', strokeWidth: 2 },
-    );
+  if (lowest > area.y + 2) sheet.line(down(area.x - 5, area.y + 2, lowest), LOCALHOST);
   if (rowCount > 1) return y;
   drawMounts(sheet, boxes, volumes);
   return y + WIRE_PITCH * volumes.length + (volumes.length > 0 ? 2 : 0);

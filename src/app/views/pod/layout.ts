@@ -6,7 +6,7 @@ import { shortPodName } from '../../../read-cluster/pod-names.ts';
 import { versionOf } from '../../kit/look/workload-colors.ts';
 import type { World } from '../../state/index.ts';
 import type { Drawing, Figure, Level, Room } from '../drawing/model.ts';
-import { badgeWidth, drawBadge, drawPod } from '../drawing/parts.ts';
+import { badgeWidth, drawPod, drawStatus, NOTE } from '../drawing/parts.ts';
 import { Sheet } from '../drawing/sheet.ts';
 import { drawInside, type InsideDetail } from './draw-inside.ts';
 import { drawTimeline, type TimelineDetail } from './draw-timeline.ts';
@@ -32,7 +32,7 @@ function drawHeader(sheet: Sheet, world: World, { pod, isGone }: PodFacts, y: nu
     { x: INSET, y: y + 6, width: chip, height: 24 },
     { label, ...(isGone && { state: 'gone' }) },
   );
-  drawBadge(sheet, text, tone, { x: INSET + chip + 8, y: y + 8, maxWidth: badge });
+  drawStatus(sheet, text, tone, { x: INSET + chip + 8, y: y + 8, maxWidth: badge });
   const { podIP, qosClass } = pod.object['status'] ?? {};
   const node = nodeNameOf(pod);
   const facts = [podIP && t('address', { ip: podIP }), node, qosClass && `QoS ${qosClass}`].filter(Boolean);
@@ -40,7 +40,7 @@ function drawHeader(sheet: Sheet, world: World, { pod, isGone }: PodFacts, y: nu
   const line = [facts, facts.slice(0, 1), [podIP ?? '']]
     .map((parts) => parts.join(' · '))
     .find((one) => sheet.widthOf(one, { size: 12 }) <= INSET + width - x);
-  sheet.text(line ?? '', { x, y: y + 10, size: 12, paint: 'ink-soft' });
+  sheet.text(line ?? '', { x, y: y + 10, ...NOTE });
   sheet.say([`${view.name}: ${text}`, ...facts].join(', '));
   if (node !== '') return y + HEADER;
   const problem = [t('unscheduled'), conditionOf(pod, 'PodScheduled')?.message].filter(Boolean).join(' ');

@@ -4,10 +4,11 @@ import { nodeNameOf } from '../../../read-cluster/pods.ts';
 import { clockText, translate } from '../../i18n/index.ts';
 import type { World } from '../../state/index.ts';
 import type { Drawing, Figure, Level, Paint, Rect, Room } from '../drawing/model.ts';
+import { ARROW, CARD, down, NOTE } from '../drawing/parts.ts';
 import { Sheet } from '../drawing/sheet.ts';
 import { objectTarget, oneLine } from '../drawing/values.ts';
 import { isOld, type ConfigFacts, type Entry, type Holding, type Reader } from './config-facts.ts';
-import { drawHeadline, drawOpenPod, podTitleHeight, SOFT } from './draw-parts.ts';
+import { drawHeadline, drawOpenPod, podTitleHeight } from './draw-parts.ts';
 
 const [DOCUMENT_TITLE_HEIGHT, PANEL_TITLE_HEIGHT, NOTE_HEIGHT, GAP] = [46, 28, 18, 8];
 
@@ -50,7 +51,7 @@ function drawPair(
   const wanted = sheet.widthOf(value, font) + 14;
   const label = sheet.text(name, { x, y: y + 4, mono: true, maxWidth: width - 6 - Math.min(wanted, width * 0.45) });
   const tag = { x: x + label.width + 6, y, width: Math.min(wanted, width - label.width - 6), height: 25 };
-  sheet.shape('box', tag, { fill: tone ? 'wait-soft' : 'card', stroke: tone ?? 'ink-soft', radius: 6 });
+  sheet.shape('box', tag, { fill: tone ? 'wait-soft' : 'card', stroke: tone ?? CARD.stroke, radius: 6 });
   sheet.text(value, { x: tag.x + 7, y: y + (21 - font.size) / 2, maxWidth: tag.width - 13, paint: 'ink', ...font });
 }
 
@@ -80,14 +81,14 @@ function drawDocument(sheet: Sheet, facts: ConfigFacts, at: Omit<Rect, 'height'>
   const description = exists ? t(kind === 'Secret' ? 'hidden' : 'keys', { count: entries.length }) : note;
   sheet.say(`${kind} ${name}: ${description}`);
   sheet.thing({ ...box, name: `${kind} ${name}`, description, ...(exists && { target: objectTarget(key) }) }, () => {
-    sheet.shape('document', box, { fill: 'card', stroke: exists ? 'done-fill' : 'bad', dashed: !exists });
+    sheet.shape('document', box, exists ? CARD : { ...CARD, stroke: 'bad', dashed: true });
     sheet.icon(
       kind === 'Secret' ? FileLock : File,
       { x: box.x + 10, y: box.y + (isLow ? 5 : 11) },
       isLow ? 20 : 24,
       'ink-soft',
     );
-    const label = sheet.text(kind, { x: box.x + 40, y: box.y + 6, ...SOFT });
+    const label = sheet.text(kind, { x: box.x + 40, y: box.y + 6, ...NOTE });
     const left = isLow ? 46 + label.width : 40;
     sheet.text(name, {
       x: box.x + left,
@@ -128,7 +129,7 @@ function drawPanel(sheet: Sheet, { kind, holdings }: Panel, box: Rect, { holding
     : holdings.every((one) => one.state === 'current')
       ? 'current'
       : 'unknown';
-  const paint = old ? 'wait' : state === 'current' ? 'ok' : 'ink-soft';
+  const paint = old ? 'wait' : 'ink-soft';
   const [x, width] = [box.x + 8, box.width - 16];
   const shown = holdings.slice(0, limit);
   sheet.omit('details', holdings.length - shown.length);
@@ -142,7 +143,7 @@ function drawPanel(sheet: Sheet, { kind, holdings }: Panel, box: Rect, { holding
     radius: 6,
   });
   sheet.icon(kind === 'files' ? File : SquareTerminal, { x, y: box.y + 11 }, 14, 'ink-soft');
-  const heading = sheet.text(title, { x: x + 18, y: box.y + 10, maxWidth: width - 18, ...SOFT });
+  const heading = sheet.text(title, { x: x + 18, y: box.y + 10, maxWidth: width - 18, ...NOTE });
   sheet.say(`${title}: ${t(`held.${state}`)}`);
   shown.forEach((holding, at) => {
     const value = holding.value === undefined ? (isOld(holding) ? t('notSet') : '?') : oneLine(holding.value);
@@ -155,7 +156,7 @@ function drawPanel(sheet: Sheet, { kind, holdings }: Panel, box: Rect, { holding
     arrangement === 'low' ? [heading.width + 34, box.y + 10] : [0, box.y + box.height - NOTE_HEIGHT - 3];
   const inset = indent + (state === 'unknown' ? 0 : 18);
   if (state !== 'unknown') sheet.icon(old ? Clock : Check, { x: x + indent, y: y + 1 }, 14, paint);
-  const font = { size: 12, bold: true, paint } as const;
+  const font = { size: 12, bold: old !== undefined, paint } as const;
   const note =
     old && sheet.widthOf(t(`held.${state}`), font) > width - inset ? t('held.oldInShort') : t(`held.${state}`);
   sheet.text(note, { x: x + inset, y, maxWidth: width - inset, ...font });
@@ -207,11 +208,7 @@ function drawConfig(facts: ConfigFacts, world: World, room: Room, detail: Detail
     const to = { x, y: y + (box.height > 70 ? 60 : box.height / 2) };
     const start = isNarrow ? { x: 10, y: top + source.height } : { x: width + 2, y: top + 60 };
     const bend = isNarrow ? start.x : (width + x) / 2;
-    sheet.line([start, { x: bend, y: start.y }, { x: bend, y: to.y }, to], {
-      stroke: 'ink-soft',
-      strokeWidth: 2,
-      arrow: true,
-    });
+    sheet.line([start, ...down(bend, start.y, to.y), to], { ...ARROW, stroke: 'ink-soft' });
     y += box.height + GAP;
   }
   sheet.omit('pods', facts.readers.length - count);

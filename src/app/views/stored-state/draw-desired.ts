@@ -3,19 +3,20 @@ import { keyOf } from '../../../read-cluster/objects.ts';
 import { podStatusOf } from '../../../read-cluster/pod-status.ts';
 import { translate } from '../../i18n/index.ts';
 import type { World } from '../../state/index.ts';
+import { bottomOf, rightOf } from '../../kit/look/geometry.ts';
 import type { Drawing, Figure, Level, Paint, Point, Rect, Room } from '../drawing/model.ts';
-import { drawPod, type PodOptions } from '../drawing/parts.ts';
+import { across, ARROW, CARD, down, drawComponent, drawPod, NOTE, type PodOptions } from '../drawing/parts.ts';
 import { objectTarget } from '../drawing/values.ts';
 import { Sheet } from '../drawing/sheet.ts';
 import type { Snapshot } from '../drawing/snapshot.ts';
 import { desiredFacts, type Declared, type DesiredFacts, type SourceFile, isOutdated } from './desired-facts.ts';
 import { manifestFigure } from './draw-manifest.ts';
-import { drawHeadline, SOFT } from './draw-parts.ts';
+import { drawHeadline } from './draw-parts.ts';
 import { manifestFacts } from './manifest-facts.ts';
 import { shortPodName } from '../../../read-cluster/pod-names.ts';
 import { type ObjectRecord } from '../../../protocol/index.ts';
 
-const [TITLE_HEIGHT, NARROW_TITLE_HEIGHT, LID, GAP] = [42, 22, 20, 8];
+const [TITLE_HEIGHT, LID, GAP] = [22, 24, 8];
 const [SUMMARY_HEIGHT, SLOT, LINE] = [30, 24, 22];
 /** The width of the gap for an arrow, with and without its words. */
 const [LINK, NARROW_LINK] = [104, 36];
@@ -62,13 +63,10 @@ function headlineOf({ kind, name, file, drifted, desired, isReconciled, source, 
 }
 
 /** Draws a column's heading, and returns the rest of its box. */
-function drawTitle(sheet: Sheet, column: 'file' | 'etcd' | 'pods', box: Rect, { isNarrow }: Detail): Rect {
-  const t = translate('dataView');
-  const [x, maxWidth] = [box.x + 2, box.width - 4];
-  sheet.text(t(`desired.title.${column}`), { x, y: box.y, size: 15, bold: true, maxWidth });
-  if (!isNarrow) sheet.text(t(`desired.where.${column}`), { x, y: box.y + 20, maxWidth, ...SOFT });
-  const used = isNarrow ? NARROW_TITLE_HEIGHT : TITLE_HEIGHT;
-  return { ...box, y: box.y + used, height: box.height - used };
+function drawHeading(sheet: Sheet, column: 'file' | 'etcd' | 'pods', box: Rect): Rect {
+  const title = translate('dataView')(`desired.title.${column}`);
+  sheet.text(title, { x: box.x + 2, y: box.y, size: 15, bold: true, maxWidth: box.width - 4 });
+  return { ...box, y: box.y + TITLE_HEIGHT, height: box.height - TITLE_HEIGHT };
 }
 
 /** Draws the compared fields as YAML, with a mark on those that differ. Returns them as a sentence. */
@@ -106,16 +104,15 @@ function drawFile(sheet: Sheet, facts: DesiredFacts, column: Rect, detail: Detai
   const { source } = facts;
   const file = fileIn(facts);
   const absence = source?.isDeleted ? t('desired.deletedFile', { name: source.name }) : t('desired.noFile');
-  const box = drawTitle(sheet, 'file', column, detail);
+  const box = drawHeading(sheet, 'file', column);
   const name = t('desired.title.file');
   sheet.thing({ ...box, name, part: 'file', description: file ? t('desired.aboutFile') : absence }, () => {
-    sheet.shape('document', box, {
-      strokeWidth: 2,
-      ...(file ? { fill: 'card', stroke: 'done-fill' } : { stroke: 'ink-faint', dashed: true }),
-    });
+    sheet.shape('document', box, file ? CARD : { stroke: 'ink-faint', dashed: true });
+    const hasNote = file !== undefined && !detail.isNarrow && box.height > 2 * LID + detail.lines * 36;
     const inner = inset(box, LID);
     const line = { x: inner.x + GAP, maxWidth: inner.width - 2 * GAP };
     if (source) sheet.text(source.name, { ...line, y: box.y + 4, mono: true, bold: true, struck: source.isDeleted });
+    if (hasNote) sheet.text(t('desired.applied'), { ...line, y: bottomOf(box) - 22, ...NOTE });
     if (source?.isDeleted)
       sheet.text(t('desired.deleted'), {
         ...line,
@@ -124,17 +121,17 @@ function drawFile(sheet: Sheet, facts: DesiredFacts, column: Rect, detail: Detai
         bold: true,
         paint: 'bad',
       });
-    else if (!file) sheet.paragraph(absence, { ...inner, maxWidth: inner.width, ...SOFT });
+    else if (!file) sheet.paragraph(absence, { ...inner, maxWidth: inner.width, ...NOTE });
     sheet.say(`${name}: ${file ? drawFields(sheet, facts, file, inner, detail.lines) : absence}`);
   });
 }
 
 function drawStored(sheet: Sheet, facts: DesiredFacts, column: Rect, detail: Detail): void {
   const t = translate('dataView');
-  const box = drawTitle(sheet, 'etcd', column, detail);
+  const box = drawHeading(sheet, 'etcd', column);
   const description = t('desired.ready', { ready: facts.ready, count: facts.desired.replicas ?? 0 });
   sheet.thing({ ...box, name: `${facts.kind} ${facts.name}`, description, target: objectTarget(facts.key) }, () => {
-    sheet.shape('disk', box, { fill: 'card', stroke: 'accent' });
+    drawComponent(sheet, 'etcd', box);
     sheet.say(`${t('desired.title.etcd')}: ${drawFields(sheet, facts, facts.desired, inset(box, LID), detail.lines)}`);
   });
 }
@@ -154,7 +151,7 @@ function lookOf(pod: ObjectRecord, { gone, created, desired }: DesiredFacts): Po
 function drawPods(sheet: Sheet, world: World, facts: DesiredFacts, column: Rect, detail: Detail): void {
   const t = translate('dataView');
   const { pods, ready, desired } = facts;
-  const box = drawTitle(sheet, 'pods', column, detail);
+  const box = drawHeading(sheet, 'pods', column);
   const grid = inset(box, SUMMARY_HEIGHT, 0);
   const shown = detail.slots;
   // A status such as ImagePullBackOff needs the whole width of a column.
@@ -163,7 +160,7 @@ function drawPods(sheet: Sheet, world: World, facts: DesiredFacts, column: Rect,
   const pitch = { x: (grid.width + 4) / columns, y: Math.min(54, grid.height / Math.ceil(shown / columns)) };
   const hasOutdated = pods.some((pod) => isOutdated(pod, desired));
   const summary = t(hasOutdated ? 'desired.updated' : 'desired.ready', { ready, count: desired.replicas ?? 0 });
-  sheet.shape('box', box, { fill: 'well', stroke: 'edge-strong' });
+  sheet.shape('box', box, CARD);
   sheet.text(summary, { x: grid.x, y: box.y + 7, bold: true, maxWidth: grid.width });
   sheet.say(`${t('desired.title.pods')}: ${summary}`);
   for (let at = 0; at < shown; at++) {
@@ -176,27 +173,26 @@ function drawPods(sheet: Sheet, world: World, facts: DesiredFacts, column: Rect,
 }
 
 /** Draws what makes one column follow the other, and whether the two agree. */
-function drawLink(sheet: Sheet, by: string, agrees: boolean | undefined, from: Point, to: Point): void {
-  const paint = agrees === undefined ? 'ink-faint' : agrees ? 'ok' : 'wait';
+function drawLink(sheet: Sheet, by: string, agrees: boolean | undefined, points: readonly Point[]): void {
+  const [from, to] = points as [Point, Point];
+  const paint = agrees === undefined ? 'ink-faint' : agrees ? 'ink-soft' : 'wait';
   const [isDown, hasWords] = [from.x === to.x, to.x - from.x > NARROW_LINK];
   const x = (from.x + to.x) / 2;
-  sheet.line([from, to], { stroke: paint, strokeWidth: 2.5, arrow: true, dashed: !agrees });
-  if (isDown) sheet.text(by, { x: x - 12, y: from.y + 4, align: 'end', ...SOFT });
-  if (hasWords) sheet.text(by, { x, y: from.y - 24, align: 'center', maxWidth: LINK - 4, ...SOFT });
+  sheet.line(points, { ...ARROW, stroke: paint, dashed: !agrees });
+  if (isDown) sheet.text(by, { x: x - 12, y: from.y + 4, align: 'end', ...NOTE });
+  if (hasWords) sheet.text(by, { x, y: from.y - 24, align: 'center', maxWidth: LINK - 4, ...NOTE });
   if (agrees === undefined) return;
   const icon = isDown ? { x: x + 10, y: from.y } : { x: x - 11, y: from.y + GAP };
-  sheet.icon(agrees ? Equal : EqualNot, icon, 22, paint);
-  const verdict = translate('dataView')(agrees ? 'desired.same' : 'desired.different');
-  if (hasWords) sheet.text(verdict, { x, y: icon.y + 24, align: 'center', size: 12, bold: true, paint });
+  sheet.icon(agrees ? Equal : EqualNot, icon, 22, agrees ? 'ok' : paint);
 }
 
 function columnsIn(room: Room, top: number, { isNarrow, lines, slots }: Detail): [Rect, Rect, Rect] {
-  const fields = LID + GAP + 4 + lines * LINE;
+  const fields = LID + GAP + lines * LINE;
   const gridHeight = (width: number): number =>
     SUMMARY_HEIGHT + SLOT * Math.max(1, Math.ceil(slots / slotsAcross(width)));
   const free = room.height - top - 2;
   if (isNarrow) {
-    const [upper, lower] = [NARROW_TITLE_HEIGHT + fields, NARROW_TITLE_HEIGHT + gridHeight(room.width - 4)];
+    const [upper, lower] = [TITLE_HEIGHT + fields, TITLE_HEIGHT + gridHeight(room.width - 4)];
     const air = Math.max(0, Math.min(80, Math.floor((free - upper - GAP - lower) / 2)));
     const first = { x: 2, y: top, width: (room.width - 4 - NARROW_LINK) / 2, height: upper + air };
     const pods = { x: 2, y: top + first.height + GAP, width: room.width - 4, height: lower + air };
@@ -214,23 +210,16 @@ function columnsIn(room: Room, top: number, { isNarrow, lines, slots }: Detail):
 function drawDesired(sheet: Sheet, facts: DesiredFacts, world: World, detail: Detail): Drawing {
   const top = detail.hasHeadline ? drawHeadline(sheet, ...headlineOf(facts), detail.isNarrow ? 13 : 15) : 0;
   const [file, stored, pods] = columnsIn(sheet.room, top, detail);
-  const between = (left: Rect, right: Rect): [Point, Point] => {
-    const y = left.y + left.height * 0.56;
-    return [
-      { x: left.x + left.width + 4, y },
-      { x: right.x - 4, y },
-    ];
-  };
-  const x = stored.x + stored.width * 0.75;
-  const down: [Point, Point] = [
-    { x, y: pods.y - 4 },
-    { x, y: pods.y + 20 },
-  ];
+  const between = (left: Rect, right: Rect): Point[] =>
+    across(left.y + left.height * 0.56, rightOf(left) + 4, right.x - 4);
+  const toPods = detail.isNarrow
+    ? down(stored.x + stored.width * 0.75, pods.y - 4, pods.y + 20)
+    : between(stored, pods);
   drawFile(sheet, facts, file, detail);
-  drawLink(sheet, 'kubectl apply', fileIn(facts) && facts.drifted.length === 0, ...between(file, stored));
+  drawLink(sheet, 'kubectl apply', fileIn(facts) && facts.drifted.length === 0, between(file, stored));
   drawStored(sheet, facts, stored, detail);
   const controllers = translate('dataView')('desired.controllers');
-  drawLink(sheet, controllers, facts.isReconciled, ...(detail.isNarrow ? down : between(stored, pods)));
+  drawLink(sheet, controllers, facts.isReconciled, toPods);
   drawPods(sheet, world, facts, pods, detail);
   return sheet.finish();
 }

@@ -1,17 +1,16 @@
 // One of a Secret's values as the API server hands it out, and what a user and a pod make of it.
-import { Box, FileLock, Server, User, type LucideIcon } from 'lucide-react';
+import { FileLock } from 'lucide-react';
 import { translate } from '../../i18n/index.ts';
 import { shortPodName } from '../../../read-cluster/pod-names.ts';
 import type { World } from '../../state/index.ts';
 import type { Drawing, Figure, Rect } from '../drawing/model.ts';
-import { drawPod } from '../drawing/parts.ts';
+import { ARROW, CARD, down, drawComponent, drawPod, drawTitle, NOTE } from '../drawing/parts.ts';
 import { decode, oneLine } from '../drawing/values.ts';
 import { Sheet } from '../drawing/sheet.ts';
 import type { Snapshot } from '../drawing/snapshot.ts';
 import type { ConfigFacts } from './config-facts.ts';
-import { SOFT } from './draw-parts.ts';
 
-const ARROW = { stroke: 'ink-soft', strokeWidth: 2, arrow: true } as const;
+const LINK = { ...ARROW, stroke: 'ink-soft' } as const;
 const [MAX_WIDTH, GAP] = [520, 20];
 
 interface Value {
@@ -21,27 +20,16 @@ interface Value {
   readonly decoded: string | undefined;
 }
 
-function drawTitle(sheet: Sheet, icon: LucideIcon, title: string, { x, y, width }: Rect): void {
-  sheet.icon(icon, { x: x + 8, y: y + 6 });
-  sheet.text(title, { x: x + 29, y: y + 5, bold: true, maxWidth: width - 35 });
-}
-
 function drawServer(sheet: Sheet, secret: string, { name, encoded }: Value, box: Rect): void {
   const title = translate('dataView')('encoding.server');
   const description = `Secret ${secret}, ${name}: ${encoded}`;
-  const document = { x: box.x + 110, y: box.y + 6, width: box.width - 116, height: box.height - 12 };
+  const document = { x: box.x + 136, y: box.y + 6, width: box.width - 142, height: box.height - 12 };
   sheet.say(`${title}: ${description}`);
   sheet.thing({ ...box, name: title, description, part: 'config/server' }, () => {
-    sheet.shape('box', box, { fill: 'well', stroke: 'edge-strong' });
-    drawTitle(sheet, Server, title, { ...box, y: box.y + 16, width: 114 });
-    sheet.shape('document', document, { fill: 'card', stroke: 'done-fill' });
-    drawTitle(sheet, FileLock, `Secret ${secret}`, document);
-    sheet.text(`${name}: ${encoded}`, {
-      x: document.x + 9,
-      y: document.y + 26,
-      mono: true,
-      maxWidth: document.width - 14,
-    });
+    drawComponent(sheet, 'kube-apiserver', box);
+    sheet.shape('document', document, CARD);
+    drawTitle(sheet, [FileLock, 'ink-soft'], `Secret ${secret}`, document);
+    sheet.text(`${name}: ${encoded}`, { x: document.x + 9, y: box.y + 32, mono: true, maxWidth: document.width - 14 });
   });
 }
 
@@ -52,11 +40,8 @@ function drawDecoding(sheet: Sheet, { encoded, decoded }: Value, how: string, bo
   const tag = { x, y: box.y + box.height - 32, width: maxWidth, height: 25 };
   const isOpen = decoded === undefined;
   sheet.text(encoded, { x: x + 7, y: box.y + 26, maxWidth: maxWidth - 14, ...font });
-  sheet.line(
-    [box.y + 46, tag.y].map((y) => ({ x: x + 14, y })),
-    { ...ARROW, dashed: isOpen },
-  );
-  if (!isOpen) sheet.text(how, { x: x + 26, y: (box.y + 46 + tag.y) / 2 - 8, maxWidth: maxWidth - 20, ...SOFT });
+  sheet.line(down(x + 14, box.y + 46, tag.y), { ...LINK, dashed: isOpen });
+  if (!isOpen) sheet.text(how, { x: x + 26, y: (box.y + 46 + tag.y) / 2 - 8, maxWidth: maxWidth - 20, ...NOTE });
   sheet.shape('box', tag, { fill: isOpen ? 'card' : 'accent-soft', stroke: 'ink-soft', dashed: isOpen, radius: 6 });
   sheet.text(decoded ?? '?', { x: x + 7, y: tag.y + 3, maxWidth: maxWidth - 14, ...font });
   sheet.say(isOpen ? `${encoded} → ?` : `${encoded} → ${decoded} (${how})`);
@@ -66,25 +51,24 @@ function drawEncoding(sheet: Sheet, world: World, facts: ConfigFacts, value: Val
   const t = translate('dataView');
   const center = sheet.room.width / 2;
   const width = (Math.min(MAX_WIDTH, sheet.room.width - 8) - GAP) / 2;
-  const server = { x: center - 150, y: 1, width: 300, height: 60 };
+  const server = { x: center - 165, y: 1, width: 330, height: 60 };
   const user = { x: center - GAP / 2 - width, y: 75 + 2 * air, width, height: 96 + air };
   const own = { ...user, x: center + GAP / 2 };
   const pod = facts.readers[0]?.record;
   drawServer(sheet, facts.name, value, server);
   for (const { x, y } of pod ? [user, own] : [user]) {
     const from = { x: center + Math.sign(x - center) * 70, y: server.y + server.height };
-    sheet.line([from, { x: x + width / 2, y }], { ...ARROW, curve: 'y' });
+    sheet.line([from, { x: x + width / 2, y }], { ...LINK, curve: 'y' });
   }
   sheet.say(t('encoding.user'));
   sheet.thing({ ...user, name: t('encoding.user'), part: 'config/user' }, () => {
-    sheet.shape('box', user, { fill: 'card', stroke: 'done-fill' });
-    drawTitle(sheet, User, t('encoding.user'), user);
+    drawComponent(sheet, 'kubectl', user, { label: t('encoding.user') });
     drawDecoding(sheet, value, 'base64 -d', user);
   });
   if (pod) {
     const name = shortPodName(pod.object.metadata.name!);
     const draw = (): void => {
-      drawTitle(sheet, Box, name, own);
+      sheet.text(name, { x: own.x + 9, y: own.y + 5.5, bold: true, maxWidth: width - 18 });
       drawDecoding(sheet, value, t('encoding.kubelet'), own);
     };
     sheet.say(name);

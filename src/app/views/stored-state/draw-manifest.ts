@@ -3,20 +3,20 @@ import { nodeNameOf } from '../../../read-cluster/pods.ts';
 import { translate } from '../../i18n/index.ts';
 import type { World } from '../../state/index.ts';
 import type { Figure, Level, Rect } from '../drawing/model.ts';
-import { drawNodeHeader, drawPod, HEADER_HEIGHT } from '../drawing/parts.ts';
+import { across, ARROW, CARD, drawComponent, drawPod, HEADER_HEIGHT, NOTE } from '../drawing/parts.ts';
 import { objectTarget } from '../drawing/values.ts';
 import { Sheet } from '../drawing/sheet.ts';
-import { drawOpenPod, podTitleHeight, SOFT } from './draw-parts.ts';
+import { drawHost, drawOpenPod, podTitleHeight } from './draw-parts.ts';
 import type { ManifestFacts, YamlLine } from './manifest-facts.ts';
 
-const [TITLE_HEIGHT, LID, GAP, LINE, LINK] = [40, 22, 8, 17, 28];
+const [TITLE_HEIGHT, LID, GAP, LINE, LINK] = [40, 26, 8, 17, 28];
 const [TILE_WIDTH, TILE_PITCH, CONTAINER_PITCH] = [96, 28, 42];
 
 /** Draws a column's heading, and returns the rest of its box. */
-function drawTitle(sheet: Sheet, title: string, note: string, box: Rect): Rect {
+function drawHeading(sheet: Sheet, title: string, note: string, box: Rect): Rect {
   const [x, maxWidth] = [box.x + 2, box.width - 4];
   sheet.text(title, { x, y: box.y, size: 15, bold: true, maxWidth });
-  sheet.text(note, { x, y: box.y + 20, maxWidth, ...SOFT });
+  sheet.text(note, { x, y: box.y + 20, maxWidth, ...NOTE });
   return { ...box, y: box.y + TITLE_HEIGHT, height: box.height - TITLE_HEIGHT };
 }
 
@@ -46,18 +46,21 @@ function drawDocuments(sheet: Sheet, facts: ManifestFacts, first: Rect): void {
   const { key, manifest, stored, wasApplied } = facts;
   const pitch = (first.height - TITLE_HEIGHT - LID - GAP) / rowsOf(facts);
   const [file, object] = [t('manifest.file'), t('manifest.object')];
-  const page = drawTitle(sheet, file, t(wasApplied ? 'manifest.applied' : 'manifest.derived'), first);
+  const page = drawHeading(sheet, file, t(wasApplied ? 'manifest.applied' : 'manifest.derived'), first);
   sheet.thing({ ...page, name: file, part: 'file' }, () => {
-    sheet.shape('document', page, { fill: 'card', stroke: 'done-fill' });
+    sheet.shape('document', page, CARD);
     drawYaml(sheet, manifest, page, pitch);
   });
   drawArrow(sheet, first, true);
-  const disk = drawTitle(sheet, object, `/registry/${key}`, { ...first, x: first.x + first.width + LINK });
+  const etcd = drawHeading(sheet, t('manifest.stored'), `/registry/${key}`, {
+    ...first,
+    x: first.x + first.width + LINK,
+  });
   sheet.thing(
-    { ...disk, name: object, part: 'etcd', description: t('manifest.added'), target: objectTarget(key) },
+    { ...etcd, name: object, part: 'etcd', description: t('manifest.added'), target: objectTarget(key) },
     () => {
-      sheet.shape('disk', disk, { fill: 'card', stroke: 'accent' });
-      drawYaml(sheet, stored, disk, pitch);
+      drawComponent(sheet, 'etcd', etcd);
+      drawYaml(sheet, stored, etcd, pitch);
     },
   );
   const inWords = (lines: readonly YamlLine[]): string => lines.map(({ text }) => text.trimStart()).join(' ');
@@ -67,8 +70,8 @@ function drawDocuments(sheet: Sheet, facts: ManifestFacts, first: Rect): void {
 
 /** Draws the arrow from a column to the next. */
 function drawArrow(sheet: Sheet, { x, y, width }: Rect, isDone: boolean): void {
-  const points = [4, LINK - 4].map((offset) => ({ x: x + width + offset, y: y + TITLE_HEIGHT + 50 }));
-  sheet.line(points, { stroke: isDone ? 'ok' : 'ink-faint', strokeWidth: 2.5, arrow: true, dashed: !isDone });
+  const points = across(y + TITLE_HEIGHT + 50, x + width + 4, x + width + LINK - 4);
+  sheet.line(points, { ...ARROW, stroke: isDone ? 'ink-soft' : 'ink-faint', dashed: !isDone });
 }
 
 const containersOf = ({ pod }: ManifestFacts): readonly { readonly name: string; readonly image: string }[] =>
@@ -78,12 +81,10 @@ const nodeHeight = (containers: number, width: number): number =>
   HEADER_HEIGHT + 2 * GAP + podTitleHeight(width - 2 * GAP) + containers * CONTAINER_PITCH + 4;
 
 /** Draws the pod on its node. A container that isn't running is an outline. */
-function drawNode(sheet: Sheet, world: World, facts: ManifestFacts, box: Rect): void {
+function drawOnNode(sheet: Sheet, world: World, facts: ManifestFacts, box: Rect): void {
   const { pod } = facts;
   const node = nodeNameOf(pod);
-  sheet.shape('box', box, node ? { fill: 'well', stroke: 'edge-strong' } : { stroke: 'ink-faint', dashed: true });
-  if (node) drawNodeHeader(sheet, world, node, box);
-  else sheet.text(translate('dataView')('manifest.noNode'), { x: box.x + GAP, y: box.y + GAP, ...SOFT });
+  drawHost(sheet, world, node, box, node || translate('dataView')('manifest.noNode'));
   const top = HEADER_HEIGHT + GAP;
   const inner = { x: box.x + GAP, y: box.y + top, width: box.width - 2 * GAP, height: box.height - top - GAP };
   const statuses: readonly { readonly name: string; readonly state?: { readonly running?: object } }[] =
@@ -93,7 +94,7 @@ function drawNode(sheet: Sheet, world: World, facts: ManifestFacts, box: Rect): 
       const y = inner.y + podTitleHeight(inner.width) + at * CONTAINER_PITCH;
       const card = { x: inner.x + GAP, y, width: inner.width - 2 * GAP, height: CONTAINER_PITCH - 4 };
       const runs = statuses.some((status) => status.name === name && status.state?.running);
-      sheet.shape('box', card, runs ? { fill: 'ok-soft', stroke: 'ok' } : { stroke: 'ink-faint', dashed: true });
+      sheet.shape('box', card, runs ? { ...CARD, fill: 'well' } : { stroke: 'ink-faint', dashed: true });
       const text = { x: card.x + GAP, maxWidth: card.width - 2 * GAP };
       sheet.text(name, { ...text, y: y + 2, bold: true });
       sheet.text(image, { ...text, y: y + 19, mono: true, size: 12 });
@@ -127,11 +128,11 @@ function drawManifest(sheet: Sheet, world: World, facts: ManifestFacts, isNarrow
   if (isNarrow)
     return drawTiles(sheet, world, [pod, ...others], { ...column(0), y: height + GAP, width: room.width - 4 });
   drawArrow(sheet, column(1), nodeNameOf(pod) !== '');
-  const rest = drawTitle(sheet, t('manifest.pod'), t('manifest.runs'), column(2));
+  const rest = drawHeading(sheet, t('manifest.pod'), '', column(2));
   const node = { ...rest, height: nodeHeight(containersOf(facts).length, width) };
-  drawNode(sheet, world, facts, node);
+  drawOnNode(sheet, world, facts, node);
   const y = node.y + node.height + GAP;
-  if (others.length > 0) sheet.text(t('manifest.others'), { x: node.x + 2, y, ...SOFT });
+  if (others.length > 0) sheet.text(t('manifest.others'), { x: node.x + 2, y, ...NOTE });
   drawTiles(sheet, world, others, { ...node, y: y + 20 });
 }
 

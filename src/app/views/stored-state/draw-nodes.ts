@@ -4,9 +4,9 @@ import { clockText, translate } from '../../i18n/index.ts';
 import { shortNames } from '../../kit/names/short-names.ts';
 import type { World } from '../../state/index.ts';
 import type { Point, Rect } from '../drawing/model.ts';
-import { drawNodeHeader, HEADER_HEIGHT } from '../drawing/parts.ts';
+import { drawNode, HEADER_HEIGHT, NOTE } from '../drawing/parts.ts';
 import type { Sheet } from '../drawing/sheet.ts';
-import { describeFiles, drawFiles, drawOpenPod, filesHeight, linesOf, podTitleHeight, SOFT } from './draw-parts.ts';
+import { describeFiles, drawFiles, drawOpenPod, filesHeight, linesOf, podTitleHeight } from './draw-parts.ts';
 import type { Folder, PodFacts, StorageFacts } from './storage-facts.ts';
 
 const [ZONE_TITLE_HEIGHT, GAP] = [20, 6];
@@ -113,7 +113,7 @@ export interface NodesDetail {
 export function nodeLabels(sheet: Sheet, names: readonly string[], width: number): (node: string) => string {
   const hosts = new Set(names.map((name) => name.split('.')[0]));
   const hostOf = (name: string): string => (hosts.size === new Set(names).size ? name.split('.')[0]! : name);
-  const labels = shortNames(names.map(hostOf), (text) => sheet.widthOf(text, { bold: true, mono: true }) <= width);
+  const labels = shortNames(names.map(hostOf), (text) => sheet.widthOf(text, { bold: true }) <= width);
   return (node) => labels.get(hostOf(node))!;
 }
 
@@ -160,7 +160,7 @@ export function drawNodes(
       y: y + 3,
       bold: true,
       maxWidth: box.width - 20,
-      ...SOFT,
+      ...NOTE,
     });
   }
   // The disk's title names its own zone.
@@ -171,8 +171,7 @@ export function drawNodes(
   for (const run of runsOf(names)) {
     const [{ node, zone, pod }, box] = [slots[run[0]]!, { ...span(run, 7), y: top, height: inner }];
     if (node === '') continue;
-    sheet.shape('box', box, { fill: 'card', stroke: 'edge-strong', radius: 8 });
-    drawNodeHeader(sheet, world, node, box, { label: labelOf(node) });
+    drawNode(sheet, world, node, box, { label: labelOf(node) });
     plugs.set(node, { x: box.x + box.width / 2, y: box.y + box.height });
     roofs.set(node, { x: box.x + box.width - 48, y: box.y });
     if (pod || facts.isLarge) continue;
@@ -182,7 +181,7 @@ export function drawNodes(
       y: top + box.height / 2 - 8,
       align: 'center',
       maxWidth: box.width - 20,
-      ...SOFT,
+      ...NOTE,
     });
   }
   slots.forEach(({ node, pod }, at) => {

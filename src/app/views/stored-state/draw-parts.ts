@@ -7,12 +7,12 @@ import { shortPodName } from '../../../read-cluster/pod-names.ts';
 import { versionOf } from '../../kit/look/workload-colors.ts';
 import type { World } from '../../state/index.ts';
 import type { Tone } from '../../ui/index.ts';
+import { rightOf } from '../../kit/look/geometry.ts';
 import type { Paint, Rect } from '../drawing/model.ts';
-import { badgeWidth, drawBadge, drawPod } from '../drawing/parts.ts';
+import { badgeWidth, drawNode, drawPod, drawStatus, NOTE } from '../drawing/parts.ts';
 import type { Sheet } from '../drawing/sheet.ts';
 
 const FILE_HEIGHT = 19;
-export const SOFT = { size: 12, paint: 'ink-soft' } as const;
 
 /** A narrow pod has its status under its name. */
 export const podTitleHeight = (width: number): number => (width < 260 ? 52 : 30);
@@ -23,7 +23,14 @@ export function drawHeadline(sheet: Sheet, text: string, paint: Paint, size: 13 
   return sheet.paragraph(text, { x: 4, y: 2, maxWidth: sheet.room.width - 8, size, bold: true, paint }) + 10;
 }
 
-/** Draws a pod's outline with its name, a note and its status. `draw` fills the rest. */
+/** Draws a node, or for a pod that has none, an outline. `label` is the node's short name, or the outline's text. */
+export function drawHost(sheet: Sheet, world: World, node: string, box: Rect, label: string): void {
+  if (node !== '') return drawNode(sheet, world, node, box, { label });
+  sheet.shape('box', box, { stroke: 'ink-faint', dashed: true });
+  sheet.text(label, { x: box.x + 8, y: box.y + 6, ...NOTE });
+}
+
+/** Draws a pod's outline with its name, a note, and its status unless it's simply running. `draw` fills the rest. */
 export function drawOpenPod(
   sheet: Sheet,
   world: World,
@@ -37,15 +44,18 @@ export function drawOpenPod(
   const status = state === 'gone' ? t('deleted') : state === 'dead' ? translate('views')('noPower') : view.status;
   const tone: Tone = state === 'gone' ? 'done' : state === 'dead' ? 'bad' : view.tone;
   const isStacked = podTitleHeight(box.width) > 30;
+  const hasStatus = isStacked || tone !== 'ok' || status !== 'Running';
   const badge = Math.min(badgeWidth(sheet, status, tone), isStacked ? box.width - 14 : box.width * 0.6);
   const title = (): void => {
-    const room = box.width - (isStacked ? 0 : badge) - 40;
-    sheet.icon(Box, { x: box.x + 9, y: box.y + 8 }, 16, isGone ? 'ink-soft' : `workload:${versionOf(record)}`);
-    const name = sheet.text(shortPodName(view.name), { x: box.x + 29, y: box.y + 7.5, bold: true, maxWidth: room });
-    if (sheet.widthOf(note, SOFT) <= room - name.width - 10)
-      sheet.text(note, { x: name.x + name.width + 10, y: box.y + 8, ...SOFT });
+    const hasIcon = isStacked || !hasStatus;
+    const room = box.width - (hasIcon ? 18 : badge) - 20;
+    const paint = isGone ? 'ink-soft' : (`workload:${versionOf(record)}` as const);
+    if (hasIcon) sheet.icon(Box, { x: rightOf(box) - 23, y: box.y + 9 }, 14, paint);
+    const name = sheet.text(shortPodName(view.name), { x: box.x + 9, y: box.y + 7.5, bold: true, maxWidth: room });
+    if (sheet.widthOf(note, NOTE) <= room - name.width - 10)
+      sheet.text(note, { x: name.x + name.width + 10, y: box.y + 8, ...NOTE });
     const at = isStacked ? { x: box.x + 7, y: box.y + 28 } : { x: box.x + box.width - 7 - badge, y: box.y + 6 };
-    drawBadge(sheet, status, tone, { ...at, maxWidth: badge });
+    if (hasStatus) drawStatus(sheet, status, tone, { ...at, maxWidth: badge });
     draw();
   };
   drawPod(sheet, world, record, box, { state, isOpen: true, draw: title });
@@ -82,5 +92,5 @@ export function drawFiles(sheet: Sheet, listing: FileListing, box: Rect, limit: 
   });
   const rest = listing.hasMore ? t('moreFiles') : entries.length === 0 ? t('noFiles') : '';
   if (shown.length < limit)
-    sheet.text(rest, { x: box.x, y: box.y + shown.length * FILE_HEIGHT, maxWidth: box.width, ...SOFT });
+    sheet.text(rest, { x: box.x, y: box.y + shown.length * FILE_HEIGHT, maxWidth: box.width, ...NOTE });
 }

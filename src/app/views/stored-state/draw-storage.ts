@@ -2,12 +2,13 @@ import { isPoweredOff } from '../../../read-cluster/nodes.ts';
 import { clockText, translate } from '../../i18n/index.ts';
 import { shortPodName } from '../../../read-cluster/pod-names.ts';
 import type { World } from '../../state/index.ts';
+import { rightOf } from '../../kit/look/geometry.ts';
 import type { Figure, Level, LineStyle, Paint, Point, Rect } from '../drawing/model.ts';
-import { drawNodeHeader, drawPod, HEADER_HEIGHT } from '../drawing/parts.ts';
+import { across, ARROW, CARD, down, drawPod, HEADER_HEIGHT, NOTE } from '../drawing/parts.ts';
 import { Sheet } from '../drawing/sheet.ts';
 import { objectTarget } from '../drawing/values.ts';
 import { drawNodes, nodeLabels, nodesHeight, slotsOf, type NodesDetail, type Slot } from './draw-nodes.ts';
-import { describeFiles, drawFiles, drawHeadline, filesHeight, linesOf, SOFT } from './draw-parts.ts';
+import { describeFiles, drawFiles, drawHeadline, drawHost, filesHeight, linesOf } from './draw-parts.ts';
 import type { Cable, PodFacts, StorageFacts, Stored } from './storage-facts.ts';
 
 const DOCUMENT_HEIGHT = 76;
@@ -46,16 +47,16 @@ function drawDocument(sheet: Sheet, kind: string, stored: Stored | undefined, de
   ];
   sheet.thing({ ...box, name, description, ...(object && { target: objectTarget(stored!.key) }) }, () => {
     const at = { x: box.x + 9, maxWidth: box.width - 16 };
-    sheet.shape('document', box, { ...(object && { fill: 'card' }), stroke: 'ink-soft', dashed: !object });
+    sheet.shape('document', box, object ? CARD : { stroke: 'ink-soft', dashed: true });
     if (box.height < DOCUMENT_HEIGHT) {
       sheet.text(name.replace(kind, kind.replace(/[a-z]/g, '')), { ...at, y: box.y + 2, bold: true });
       sheet.text(status, { ...at, y: box.y + 19, size: 12, bold: true, paint });
       return;
     }
-    sheet.text(kind, { ...at, y: box.y + 5, ...SOFT });
+    sheet.text(kind, { ...at, y: box.y + 5, ...NOTE });
     sheet.text(stored?.name ?? '', { ...at, y: box.y + 21, bold: true });
     sheet.text(status, { ...at, y: box.y + 39, size: 12, bold: true, paint });
-    if (stored?.record) sheet.text(detail, { ...at, y: box.y + 55, ...SOFT });
+    if (stored?.record) sheet.text(detail, { ...at, y: box.y + 55, ...NOTE });
   });
   sheet.say(`${name}: ${description}`);
 }
@@ -76,14 +77,14 @@ function drawDisk(sheet: Sheet, { volume, listing, zones }: StorageFacts, box: R
     { ...box, name: t('diskName'), description: `${title}. ${files}`, part: 'storage/disk', ...target },
     () => {
       const style = exists
-        ? ({ fill: 'accent-soft', stroke: 'accent', strokeWidth: 2 } as const)
+        ? ({ fill: 'accent-soft', stroke: 'accent' } as const)
         : ({ stroke: 'ink-soft', dashed: true } as const);
       const at = { x: box.x + box.width / 2, align: 'center', maxWidth: box.width - 14 } as const;
       sheet.shape('disk', box, style);
       sheet.text(title, { ...at, y: box.y + 24, bold: true, paint: exists ? 'ink' : 'ink-soft' });
       const inside = { x: box.x + 14, y: box.y + 45, width: box.width - 20, height: box.height - 52 };
       if (exists && listing) drawFiles(sheet, listing, inside, limit);
-      else sheet.paragraph(files, { ...at, y: inside.y, ...SOFT });
+      else sheet.paragraph(files, { ...at, y: inside.y, ...NOTE });
     },
   );
   sheet.say(`${title}. ${files}`);
@@ -93,8 +94,8 @@ const hasVolume = ({ volume }: StorageFacts): boolean => volume?.record !== unde
 
 /** Draws an arrow from one box to the next one on its right. */
 function join(sheet: Sheet, from: Rect, to: Rect, isMade: boolean): void {
-  const ends = [from.x + from.width, to.x].map((x) => ({ x, y: from.y + from.height / 2 }));
-  sheet.line(ends, { stroke: isMade ? 'accent' : 'edge-strong', strokeWidth: 2, dashed: !isMade, arrow: true });
+  const ends = across(from.y + from.height / 2, rightOf(from), to.x);
+  sheet.line(ends, { ...ARROW, stroke: isMade ? 'ink-soft' : 'edge-strong', dashed: !isMade });
 }
 
 function drawDocuments(sheet: Sheet, facts: StorageFacts, claim: Rect, volume: Rect): void {
@@ -125,7 +126,7 @@ function drawBackend(sheet: Sheet, facts: StorageFacts, y: number, height: numbe
   const disk = { x: volume.x + pitch, y: y + 4, width: unit, height: height - 8 };
   sheet.shape('box', { x: 1, y, width: width - 2, height }, { fill: 'well', radius: 12 });
   if (hasTitle)
-    sheet.text(translate('dataView')('outside'), { x: 10, y: y + 5, bold: true, maxWidth: disk.x - 28, ...SOFT });
+    sheet.text(translate('dataView')('outside'), { x: 10, y: y + 5, bold: true, maxWidth: disk.x - 28, ...NOTE });
   join(sheet, volume, disk, hasVolume(facts));
   drawDocuments(sheet, facts, claim, volume);
   drawDisk(sheet, facts, disk, files);
@@ -229,13 +230,7 @@ const drawSmall: Arrangement = (sheet, world, facts, { slots, files }, { top }) 
   nodes.forEach((node, at) => {
     const pods = slots.flatMap((slot) => (slot.node === node && slot.pod) || []);
     const box = { x: 2, y: disk.y + at * 63, width, height: HEADER_HEIGHT + 4 + 28 * Math.max(1, pods.length) };
-    sheet.shape(
-      'box',
-      box,
-      node === '' ? { stroke: 'wait', dashed: true } : { fill: 'card', stroke: 'edge-strong', radius: 8 },
-    );
-    if (node === '') sheet.text(t('noNode'), { x: 10, y: box.y + 6, bold: true, ...SOFT });
-    else drawNodeHeader(sheet, world, node, box, { label: labelOf(node) });
+    drawHost(sheet, world, node, box, node === '' ? t('noNode') : labelOf(node));
     for (const [row, pod] of pods.entries()) {
       drawClosedPod(sheet, world, pod, {
         x: 6,
@@ -263,10 +258,7 @@ const drawSmall: Arrangement = (sheet, world, facts, { slots, files }, { top }) 
     });
     sheet.say(`${node}: ${label}`);
   });
-  sheet.line(
-    [claim.y - 8, claim.y].map((y) => ({ x: disk.x + width / 2, y })),
-    { stroke: 'ink-soft', dashed: !hasVolume(facts) },
-  );
+  sheet.line(down(disk.x + width / 2, claim.y - 8, claim.y), { stroke: 'ink-soft', dashed: !hasVolume(facts) });
   drawDisk(sheet, facts, disk, files);
   drawDocument(
     sheet,
@@ -282,7 +274,7 @@ const drawSmall: Arrangement = (sheet, world, facts, { slots, files }, { top }) 
 /** Draws a note, and under it the pods that have no column. */
 function drawRest(sheet: Sheet, world: World, note: string, pods: readonly PodFacts[], top: number): void {
   const maxWidth = sheet.room.width - 8;
-  const y = top + 8 + sheet.paragraph(note, { x: 4, y: top + 4, maxWidth, ...SOFT });
+  const y = top + 8 + sheet.paragraph(note, { x: 4, y: top + 4, maxWidth, ...NOTE });
   const columns = Math.floor(maxWidth / 120);
   const pitch = maxWidth / columns;
   sheet.say(note);

@@ -1,10 +1,12 @@
 import { Ban } from 'lucide-react';
 import { conditionOf } from '../../../read-cluster/objects.ts';
 import { translate } from '../../i18n/index.ts';
+import { bottomOf, rightOf, splitColumns } from '../../kit/look/geometry.ts';
 import { shortNames } from '../../kit/names/short-names.ts';
 import type { World } from '../../state/index.ts';
+import { componentIcon } from '../../kit/look/component-icons.ts';
 import type { Figure, Level, Rect } from '../drawing/model.ts';
-import { drawNodeHeader, drawPod, HEADER_HEIGHT } from '../drawing/parts.ts';
+import { across, drawComponent, drawNode, drawPod, HEADER_HEIGHT, NOTE } from '../drawing/parts.ts';
 import { Sheet } from '../drawing/sheet.ts';
 import type { Snapshot } from '../drawing/snapshot.ts';
 import { drawVersion } from './draw-version.ts';
@@ -16,7 +18,6 @@ const MAX_PODS = 3;
 /** How much taller a row gets when there is room to spare. */
 const MAX_SPARE = 12;
 const MAX_SKEW = 3;
-const SOFT = { size: 12, paint: 'ink-soft' } as const;
 
 type Row = Part | 'skew' | 'pods';
 /** A node's rows from top to bottom, with their heights. */
@@ -49,7 +50,7 @@ function stretched(rows: Rows, height: number): Rows {
 const labelOf = (row: Row): string =>
   row === 'skew' || row === 'pods' || row === 'repository' ? translate('versionsView')(row) : row;
 
-/** Draws one machine's control plane components side by side, on tiles of the given height. Returns the lowest y. */
+/** Draws one machine's control plane components side by side, with versions of the given height. Returns the lowest y. */
 function drawControlPlane(
   sheet: Sheet,
   { machine, components }: ControlPlane,
@@ -58,22 +59,18 @@ function drawControlPlane(
   height: number,
 ): number {
   const { width } = sheet.room;
-  const y = top + (title ? 20 : 2);
-  const bottom = y + 17 + height + 2 * GAP;
-  sheet.shape('box', { x: 0, y: top, width, height: bottom - top }, { fill: 'well' });
-  sheet.text(title, { x: 8, y: top + 3, maxWidth: width - 16, ...SOFT });
-  const font = { size: 12, bold: true } as const;
+  const row = { x: 0, y: top + (title ? 18 : 0), width, height: 22 + height + GAP };
+  sheet.text(title, { x: 2, y: top, maxWidth: width - 4, ...NOTE });
   const labels = components.map(({ name }) => (width < 600 ? name.replace('kube-', '') : name));
-  const needs = labels.map((label) => Math.max(width < 600 ? 56 : 130, sheet.widthOf(label, font)));
-  const spare = (width - 6 - needs.reduce((sum, need) => sum + need + 6, 0)) / needs.length;
-  let x = 6;
-  components.forEach((version, at) => {
-    const box = { x, y: y + 17, width: needs[at]! + spare, height };
-    sheet.text(labels[at]!, { x: x + box.width / 2, y, align: 'center', maxWidth: box.width + 4, ...font });
-    drawVersion(sheet, `${version.name} (${machine})`, version, box);
-    x += box.width + 6;
+  const needs = labels.map((label) => Math.max(width < 600 ? 56 : 120, sheet.widthOf(label, { bold: true }) + 12));
+  splitColumns(row, needs, 4).forEach((card, at) => {
+    const version = components[at]!;
+    drawVersion(sheet, `${version.name} (${machine})`, version, card, () => {
+      drawComponent(sheet, version.name, card, { label: labels[at]! });
+      return { x: card.x + GAP, y: card.y + 22, width: card.width - 2 * GAP, height };
+    });
   });
-  return bottom;
+  return bottomOf(row);
 }
 
 function drawSkew(sheet: Sheet, { name: node, skew }: NodeVersions, box: Rect): void {
@@ -131,25 +128,18 @@ function drawNodes(
   const xOf = (at: number): number => LABEL_WIDTH + at * (width + 4);
   const names = shortNames(
     nodes.map(({ name }) => name),
-    (text) => sheet.widthOf(text, { bold: true, mono: true }) <= width - 28,
+    (text) => sheet.widthOf(text, { bold: true }) <= width - 30,
   );
-  nodes.forEach(({ name }, at) => {
-    const box = { x: xOf(at), y: top, width, height };
-    sheet.shape('box', box, { fill: 'card', stroke: 'edge-strong', radius: 8 });
-    drawNodeHeader(sheet, world, name, box, { label: names.get(name)! });
-  });
+  for (const [at, { name }] of nodes.entries())
+    drawNode(sheet, world, name, { x: xOf(at), y: top, width, height }, { label: names.get(name)! });
   let y = top + HEADER_HEIGHT + GAP;
   for (const [row, rowHeight] of rows) {
-    const font = row === 'kubelet' ? ({ size: 15, bold: true } as const) : SOFT;
-    sheet.text(labelOf(row), {
-      x: LABEL_WIDTH - 5,
-      y: y + (rowHeight - font.size) / 2 - 2,
-      align: 'end',
-      maxWidth: LABEL_WIDTH - 5,
-      ...font,
-    });
+    const label = { x: LABEL_WIDTH - 5, y: y + rowHeight / 2 - 8, align: 'end', maxWidth: LABEL_WIDTH - 5 } as const;
+    const { x } = sheet.text(labelOf(row), { ...label, ...(row === 'kubelet' ? { bold: true } : NOTE) });
+    if (row === 'kubelet') sheet.icon(componentIcon(row), { x: x - 19, y: label.y + 1.5 }, 14, 'accent');
     for (const [at, node] of nodes.entries()) {
       const box = { x: xOf(at) + 4, y, width: width - 8, height: rowHeight };
+      if (row !== 'skew') sheet.line(across(y - GAP / 2, box.x, rightOf(box)), { stroke: 'edge', isGuide: true });
       if (row === 'skew') drawSkew(sheet, node, box);
       else if (row === 'pods') drawPods(sheet, world, node, box);
       else if (node[row]) drawVersion(sheet, `${labelOf(row)} (${node.name})`, node[row], box);
@@ -177,10 +167,9 @@ export function versionsFigure(snapshot: Snapshot): Figure | undefined {
       const shown = nodes.filter((node) => ranked.indexOf(node) < count);
       sheet.omit('nodes', nodes.length - count);
       sheet.omit('details', used(ROOMY).length - used(rows).length + controlPlanes.length - planes.length);
-      const title = rows === ROOMY ? translate('versionsView')('components') : '';
       let y = 0;
       for (const plane of planes)
-        y = drawControlPlane(sheet, plane, controlPlanes.length > 1 ? plane.machine : title, y, rows[0]![1]) + 6;
+        y = drawControlPlane(sheet, plane, controlPlanes.length > 1 ? plane.machine : '', y, rows[0]![1]) + 6;
       y += drawPending(sheet, snapshot.world, y);
       const lines = Math.ceil(count / Math.floor((room.width - LABEL_WIDTH) / LEAST_PITCH));
       const columns = Math.ceil(count / lines);

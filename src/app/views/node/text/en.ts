@@ -66,7 +66,6 @@ export const nodeView = {
     noSandbox: 'No sandbox',
     containers: 'Containers: {{names}}',
   },
-  legend: { sandbox: 'Sandbox (the pod’s network)', container: 'Container' },
   file: {
     config: 'The kubelet reads its settings from this file when it starts.',
     certificate: 'A cluster’s CA certificate. kubeadm doesn’t join a machine that already has one.',
@@ -79,6 +78,7 @@ export const nodeView = {
     none: 'No static pod manifests',
   },
   static: {
+    container: 'Container',
     file: 'Manifest file',
     object: 'Pod object',
     deleted: 'Deleted',

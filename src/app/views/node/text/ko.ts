@@ -66,7 +66,6 @@ export const nodeView = {
     noSandbox: '샌드박스 없음',
     containers: '컨테이너: {{names}}',
   },
-  legend: { sandbox: '샌드박스(파드의 네트워크)', container: '컨테이너' },
   file: {
     config: 'kubelet은 시작할 때 이 파일에서 설정을 읽습니다.',
     certificate: '클러스터의 CA 인증서입니다. 이 파일이 이미 있으면 kubeadm join이 실패합니다.',
@@ -79,6 +78,7 @@ export const nodeView = {
     none: '스태틱 파드 없음',
   },
   static: {
+    container: '컨테이너',
     file: '매니페스트 파일',
     object: '파드 오브젝트',
     deleted: '삭제됨',

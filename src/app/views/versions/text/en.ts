@@ -1,6 +1,5 @@
 export const versionsView = {
   empty: 'This cluster has no nodes yet. Their versions appear here when they join.',
-  components: 'Control plane components',
   repository: 'apt repository',
   pods: 'Your pods',
   skew: 'Version skew',

@@ -1,6 +1,5 @@
 export const versionsView = {
   empty: '아직 노드가 없습니다. 노드가 클러스터에 참여하면 버전이 표시됩니다.',
-  components: '컨트롤 플레인 컴포넌트',
   repository: 'apt 저장소',
   pods: '내 파드',
   skew: '버전 차이',
