@@ -18,6 +18,7 @@ export interface More {
 }
 
 export const clamp = (value: number, min: number, max: number): number => Math.min(max, Math.max(min, value));
+export const sum = (values: readonly number[]): number => values.reduce((total, one) => total + one, 0);
 export const rightOf = ({ x, width }: Rect): number => x + width;
 export const bottomOf = ({ y, height }: Rect): number => y + height;
 export const centerOf = ({ x, y, width, height }: Rect): Point => ({
@@ -25,9 +26,17 @@ export const centerOf = ({ x, y, width, height }: Rect): Point => ({
   y: Math.round(y + height / 2),
 });
 
+/** Shrinks a rectangle by `dx` at the left and at the right, and by `dy` at the top and at the bottom. */
+export function inset({ x, y, width, height }: Rect, dx: number, dy = dx): Rect {
+  return { x: x + dx, y: y + dy, width: width - 2 * dx, height: height - 2 * dy };
+}
+
+/** Swaps a rectangle's axes. */
+export const flip = ({ x, y, width, height }: Rect): Rect => ({ x: y, y: x, width: height, height: width });
+
 /** Divides a rectangle into columns whose widths are proportional to `weights`. Edges fall on whole pixels. */
 export function splitColumns(rect: Rect, weights: readonly number[], gap: number): Rect[] {
-  const unit = (rect.width - gap * (weights.length - 1)) / weights.reduce((sum, weight) => sum + weight, 0);
+  const unit = (rect.width - gap * (weights.length - 1)) / sum(weights);
   let left = rect.x;
   return weights.map((weight) => {
     const x = Math.round(left);
@@ -38,7 +47,6 @@ export function splitColumns(rect: Rect, weights: readonly number[], gap: number
 
 /** Divides a rectangle into rows, like `splitColumns`. */
 export function splitRows(rect: Rect, weights: readonly number[], gap: number): Rect[] {
-  const flip = ({ x, y, width, height }: Rect): Rect => ({ x: y, y: x, width: height, height: width });
   return splitColumns(flip(rect), weights, gap).map(flip);
 }
 

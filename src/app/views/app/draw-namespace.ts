@@ -1,6 +1,7 @@
 import { Bot, User, Users, type LucideIcon } from 'lucide-react';
 import { translate } from '../../i18n/index.ts';
 import type { Rect } from '../drawing/model.ts';
+import { across, CARD, NOTE } from '../drawing/parts.ts';
 import { objectTarget } from '../drawing/values.ts';
 import type { Sheet } from '../drawing/sheet.ts';
 import { labelsFor, type Context } from './context.ts';
@@ -17,7 +18,6 @@ import {
   type PlannedNamespace,
 } from './plan.ts';
 
-const SOFT = { size: 12, paint: 'ink-soft' } as const;
 const MAX_PIPS = 4;
 
 /** Draws a gauge for each of a quota's limits, and returns their height. */
@@ -26,10 +26,10 @@ function drawQuota({ sheet, columns: { frame, isNarrow } }: Context, { key, name
   const height = Math.max(1, limits.length) * QUOTA_HEIGHT;
   const box = { x: frame.x + 8, y, width: Math.min(440, frame.width - 16), height };
   sheet.thing({ ...box, name: `ResourceQuota ${name}`, description, target: objectTarget(key) }, () => {
-    const title = sheet.text(`ResourceQuota ${name}`, { x: box.x + 2, y: y + 1, maxWidth: 150, ...SOFT });
+    const title = sheet.text(`ResourceQuota ${name}`, { x: box.x + 2, y: y + 1, maxWidth: 150, ...NOTE });
     limits.forEach(({ resource, text, share }, at) => {
       const bar = { x: title.x + title.width + 8, y: y + at * QUOTA_HEIGHT + 4, width: isNarrow ? 40 : 90, height: 11 };
-      sheet.shape('box', bar, { fill: 'card', stroke: 'edge-strong', strokeWidth: 1, radius: 3 });
+      sheet.shape('box', bar, { ...CARD, strokeWidth: 1, radius: 3 });
       const used = { ...bar, width: bar.width * Math.min(1, share) };
       sheet.shape('box', used, { fill: share >= 1 ? 'bad-fill' : 'accent', radius: 3 });
       const x = bar.x + bar.width + 6;
@@ -54,15 +54,12 @@ export function drawGrant(
   const unit = Math.min(140, Math.floor((frame.width - 56) / 3.4));
   const height = GRANT_HEIGHT - 4;
   const boxAt = (at: number, width: number) => ({ x: frame.x + 8 + at * (unit + 20), y, width, height });
-  const [who, binding, granted] = [
-    boxAt(0, unit),
-    boxAt(1, unit),
-    boxAt(2, Math.min(420, frame.width - 56 - 2 * unit)),
-  ];
+  const [who, binding] = [boxAt(0, unit), boxAt(1, unit)];
+  const granted = boxAt(2, Math.min(420, frame.width - 56 - 2 * unit));
   const lines = (box: Rect, kind: string, title: string, detail = '', inset = 8): void => {
     const at = { x: box.x + inset, maxWidth: box.width - inset - 6 };
     const top = box.y + (detail === '' ? 10 : 2);
-    sheet.text(kind, { ...at, y: top, ...SOFT });
+    sheet.text(kind, { ...at, y: top, ...NOTE });
     sheet.text(title, { ...at, y: top + 16, bold: true });
     sheet.text(detail, { ...at, y: top + 33, size: 12, mono: true, paint: role.rules === undefined ? 'bad' : 'ink' });
   };
@@ -75,20 +72,18 @@ export function drawGrant(
   });
   const description = t('grants', { role: `${role.kind} ${role.name}`, who: everyone });
   sheet.thing({ ...binding, name: `${bindingKind} ${name}`, description, target: objectTarget(key) }, () => {
-    sheet.shape('document', binding, { fill: 'card', stroke: 'done-fill' });
+    sheet.shape('document', binding, CARD);
     lines(binding, bindingKind, name);
   });
   sheet.thing(
     { ...granted, name: `${role.kind} ${role.name}`, description: rules, target: objectTarget(role.key) },
     () => {
-      sheet.shape('document', granted, { fill: 'card', stroke: 'done-fill', dashed: role.rules === undefined });
+      sheet.shape('document', granted, { ...CARD, dashed: role.rules === undefined });
       lines(granted, role.kind, role.name, rules);
     },
   );
-  for (const { x } of [binding, granted]) {
-    const points = [x - 19, x - 1].map((end) => ({ x: end, y: y + height / 2 }));
-    sheet.line(points, { stroke: 'ink-soft', arrow: true });
-  }
+  for (const { x } of [binding, granted])
+    sheet.line(across(y + height / 2, x - 19, x - 1), { stroke: 'ink-soft', arrow: true });
   sheet.say(`${bindingKind} ${name}: ${description} ${rules}`);
 }
 
@@ -98,7 +93,7 @@ function drawFolded(context: Context, { namespace, folded }: PlannedNamespace, y
   const x = columns.frame.x + 8;
   const title = hasFoldTitle ? FOLD_HEIGHT : 0;
   const place = { x: x + 2, y: y + 4, maxWidth: columns.frame.width - 20 };
-  if (hasFoldTitle) sheet.text(t('unaffected', { count: folded.length }), { ...place, bold: true, ...SOFT });
+  if (hasFoldTitle) sheet.text(t('unaffected', { count: folded.length }), { ...place, bold: true, ...NOTE });
   const perLine = tilesPerLine(columns);
   const pitch = Math.floor((columns.frame.width - 12) / perLine);
   const names = folded.map((row) => row.name);
@@ -135,7 +130,7 @@ function drawTitle({ sheet, t, columns: { frame } }: Context, { name, prefix, ro
     sheet.text(title, { x: box.x + 2, y: y + 4, bold: true, maxWidth: width - 3 });
   });
   const note = prefix ? t('prefix', { prefix }) : '';
-  sheet.text(note, { x: box.x + width + 8, y: y + 5, maxWidth: frame.width - width - 24, ...SOFT });
+  sheet.text(note, { x: box.x + width + 8, y: y + 5, maxWidth: frame.width - width - 24, ...NOTE });
   sheet.say(`${title}: ${description}. ${note}`);
 }
 

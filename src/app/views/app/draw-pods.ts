@@ -35,7 +35,8 @@ function drawOnePod({ sheet, world }: Context, pod: PodFacts, box: Rect, prefix:
   const record = world.object(pod.key)!;
   if (box.width > box.height) {
     const name = pod.ordinal === undefined ? nameParts(record).suffix || pod.name : pod.name;
-    return drawPod(sheet, world, record, box, { label: name.replace(prefix, ''), detail: pod.status });
+    const detail = pod.state === 'ok' && pod.status === 'Running' ? '' : pod.status;
+    return drawPod(sheet, world, record, box, { label: name.replace(prefix, ''), detail });
   }
   const { ordinal = '' } = pod;
   const font = { size: box.width >= 30 ? 15 : 12, bold: true } as const;

@@ -1,7 +1,9 @@
 import { Ellipsis, Minus, Plus, type LucideIcon } from 'lucide-react';
 import { translate } from '../../i18n/index.ts';
 import { openMenuFrom } from '../../kit/gestures/useContextMenu.ts';
+import { inset, sum } from '../../kit/look/geometry.ts';
 import type { Point, Rect, Thing } from '../drawing/model.ts';
+import { CARD, NOTE } from '../drawing/parts.ts';
 import { objectTarget } from '../drawing/values.ts';
 import { mayChange } from '../../state/index.ts';
 import { toneOf, type Context, type Painter } from './context.ts';
@@ -61,8 +63,7 @@ export function drawButtons({ sheet, t, actions: { scale } }: Painter, row: Row,
   const button = (at: number, icon: LucideIcon, name: string, onPress: NonNullable<Thing['onPress']>): void => {
     const box = { x: x + at * BUTTON, y, width: BUTTON, height: BUTTON };
     sheet.thing({ ...box, name, onPress }, () => {
-      const face = { x: box.x + 2, y: y + 2, width: BUTTON - 4, height: BUTTON - 4 };
-      sheet.shape('box', face, { fill: 'card', stroke: 'edge-strong', strokeWidth: 1, radius: 6 });
+      sheet.shape('box', inset(box, 2), { ...CARD, strokeWidth: 1, radius: 6 });
       sheet.icon(icon, { x: box.x + 6, y: y + 6 }, 12, 'ink-soft');
     });
   };
@@ -77,24 +78,21 @@ function drawName(context: Context, row: Row, { x, y, height }: Rect, label: str
   const { sheet, t, density, columns } = context;
   const { kind, working, ready, desired, health, schedule } = row;
   const maxWidth = nameWidth(context);
-  const isChanging = health === 'fine' && ready !== desired;
-  const look = { size: 12, bold: true, paint: isChanging || desired === 0 ? 'ink-soft' : toneOf[health] } as const;
+  const look = health === 'fine' || desired === 0 ? NOTE : { ...NOTE, bold: true, paint: toneOf[health] };
   if (density === 'dense') {
     sheet.text(label, { x: x + 8, y: y + height / 2 - 8.5, bold: true, maxWidth });
     const at = { x: x + columns.names.width - 4, y: y + height / 2 - 8, align: 'end', maxWidth: 38 } as const;
-    if (schedule === undefined) sheet.text(`${working}/${desired}`, { ...at, ...look });
-    else sheet.text('Cron', { ...at, ...look });
+    sheet.text(schedule === undefined ? `${working}/${desired}` : 'Cron', { ...at, ...look });
     return;
   }
   const status = working < ready ? t('working', { working, desired }) : describeRow(context, row);
   const isLarge = density === 'large';
   const top = y + (height - (isLarge ? 50 : 33)) / 2;
-  if (isLarge) sheet.text(kind, { x: x + 8, y: top, size: 12, paint: 'ink-soft', maxWidth });
+  if (isLarge) sheet.text(kind, { x: x + 8, y: top, maxWidth, ...NOTE });
   sheet.text(label, { x: x + 8, y: top + (isLarge ? 16 : 0), bold: true, maxWidth });
   const drawn = sheet.text(status, { x: x + 8, y: top + (isLarge ? 34 : 17), maxWidth, ...look });
-  const font = { size: 12, paint: 'ink-soft' } as const;
-  if (!isLarge && drawn.width + 6 + sheet.widthOf(kind, font) <= maxWidth)
-    sheet.text(kind, { x: drawn.x + drawn.width + 6, y: drawn.y, ...font });
+  if (!isLarge && drawn.width + sheet.widthOf(`· ${kind}`, NOTE) + 4 <= maxWidth)
+    sheet.text(`· ${kind}`, { x: drawn.x + drawn.width + 4, y: drawn.y, ...NOTE });
 }
 
 export function sayParts(context: Painter, row: Row, prefix: string): void {
@@ -121,13 +119,12 @@ function drawServices(context: Context, planned: PlannedRow, y: number, labels: 
     const box = (!isNarrow && boxes.get(service.key)) || own;
     const from = { x: box.x + box.width, y: box.y + PILL_HEIGHT / 2 };
     const to = { x: names.x, y: own.y + PILL_HEIGHT / 2 };
-    if (!isNarrow) sheet.line([from, to], { stroke: service.tone, strokeWidth: 2, curve: 'x' });
+    if (!isNarrow) sheet.line([from, to], { stroke: service.tone === 'ok' ? 'wire' : service.tone, curve: 'x' });
     if (box !== own) return;
     boxes.set(service.key, box);
     const caption =
       service.type === 'ClusterIP' ? 'Service' : service.type === 'Headless' ? t('headless') : service.type;
-    if (hasCaption)
-      sheet.text(caption, { x: box.x + 4, y: box.y - 16, size: 12, paint: 'ink-soft', maxWidth: box.width });
+    if (hasCaption) sheet.text(caption, { x: box.x + 4, y: box.y - 16, maxWidth: box.width, ...NOTE });
     drawService(context, service, box, labels.service(service.name));
   });
 }
@@ -144,12 +141,7 @@ export function drawRow(
   const { row, mainHeight } = planned;
   const height = planned.height - planned.shelf.height;
   const { names, extras, isNarrow } = columns;
-  const box = {
-    x: names.x,
-    y,
-    width: [...columns.places.values()].reduce((sum, { width }) => sum + width, names.width),
-    height,
-  };
+  const box = { x: names.x, y, width: sum([names, ...columns.places.values()].map(({ width }) => width)), height };
   const isTroubled = row.health === 'down' || row.health === 'degraded';
   const stroke = isTroubled ? (`${toneOf[row.health]}-fill` as const) : row.isSubject ? 'accent' : 'edge-strong';
   const outline = { stroke, dashed: row.kind === 'Service' } as const;
@@ -157,13 +149,7 @@ export function drawRow(
   if (row.kind === 'Service') {
     sheet.shape('box', box, outline);
     const text = isNarrow && density === 'dense' ? `${labels.service(row.name)}: ${description}` : description;
-    sheet.text(text, {
-      x: box.x + 8,
-      y: y + mainHeight / 2 - 8,
-      size: 12,
-      paint: 'ink-soft',
-      maxWidth: box.width - 16,
-    });
+    sheet.text(text, { x: box.x + 8, y: y + mainHeight / 2 - 8, maxWidth: box.width - 16, ...NOTE });
   } else
     sheet.thing({ ...box, name: `${row.kind} ${row.name}`, description, target: objectTarget(row.key) }, () => {
       sheet.shape('box', { ...box, width: names.width }, { fill: 'card' });

@@ -31,11 +31,8 @@ function drawCables({ sheet, columns, density }: Context, planned: PlannedRow, r
           ? [{ x: side.x - 3, y: lane }, { ...side, x: side.x - 3 }, side]
           : [{ x: to.x, y: lane }, to];
         const points = [...down, { x: down.at(-1)!.x, y: lane }, ...end];
-        sheet.line(points, {
-          stroke: pod.state === 'dead' ? 'bad' : 'accent',
-          strokeWidth: 2,
-          dashed: pod.state !== 'ok',
-        });
+        const stroke = pod.state === 'dead' ? 'bad' : 'ink-soft';
+        sheet.line(points, { stroke, strokeWidth: 2, dashed: pod.state !== 'ok' });
       }
     });
   }
@@ -50,7 +47,7 @@ export function drawShelf(context: Context, planned: PlannedRow, row: Rect, pref
   const strip = { ...row, y: top + SHELF_GAP, height: height - SHELF_GAP };
   // Ends the columns' shading.
   sheet.shape('box', { ...row, y: top + 1, height: height + ROW_GAP - 1 }, { fill: 'well', radius: 0 });
-  sheet.shape('box', strip, { fill: 'accent-soft', stroke: 'accent-edge', strokeWidth: 1 });
+  sheet.shape('box', strip, { stroke: 'edge-strong', strokeWidth: 1 });
   const place = { x: row.x + 8, y: strip.y + strip.height / 2 - 8, maxWidth: columns.names.width - 8 };
   sheet.text(t(columns.isNarrow ? 'disk.outsideShort' : 'disk.outside'), { ...place, size: 12, bold: true });
   drawCables(context, planned, row.y, top);

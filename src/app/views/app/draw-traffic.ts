@@ -2,6 +2,7 @@ import { Users as UsersIcon } from 'lucide-react';
 import { splitObjectKey } from '../../../read-cluster/objects.ts';
 import { translate } from '../../i18n/index.ts';
 import type { LineStyle, Point, Rect } from '../drawing/model.ts';
+import { CARD, NOTE } from '../drawing/parts.ts';
 import { objectTarget } from '../drawing/values.ts';
 import { labelsFor, type Context, type Painter } from './context.ts';
 import type { Router, Users } from './model.ts';
@@ -46,9 +47,9 @@ export function drawRouter({ sheet }: Painter, router: Router, box: Rect, label:
   sheet.thing(
     { ...box, name: `${kind} ${name}`, description: describeRouter(router), target: objectTarget(key) },
     () => {
-      sheet.shape('document', box, { fill: 'card', stroke: problem ? 'bad' : 'ink-soft' });
+      sheet.shape('document', box, problem ? { ...CARD, stroke: 'bad' } : CARD);
       const hasKind = count > 1 || sheet.widthOf(`${kind} ${problem || label}`, { bold: true }) + 14 <= box.width;
-      const title = sheet.text(hasKind ? kind : '', { ...at(0), size: 12, paint: 'ink-soft' });
+      const title = sheet.text(hasKind ? kind : '', { ...at(0), ...NOTE });
       const last = count === 1 && hasKind ? { ...at(0), x: title.x + title.width + 5 } : at(count - 1);
       if (count === 3) sheet.text(label, { ...at(1), bold: true });
       sheet.text(problem || label, { ...last, bold: true, ...(problem && { size: 12, paint: 'bad' }) });

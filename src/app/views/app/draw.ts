@@ -1,9 +1,11 @@
-import { Power } from 'lucide-react';
+import { Power, Server } from 'lucide-react';
 import { SECOND_US } from '../../../protocol/time.ts';
 import { formatSpan, translate } from '../../i18n/index.ts';
+import { sum } from '../../kit/look/geometry.ts';
 import { sharedPrefix, shortNames } from '../../kit/names/short-names.ts';
 import type { World } from '../../state/index.ts';
 import type { Drawing, Rect, Room } from '../drawing/model.ts';
+import { NOTE } from '../drawing/parts.ts';
 import { Sheet } from '../drawing/sheet.ts';
 import { objectTarget } from '../drawing/values.ts';
 import { type AppActions, type Context } from './context.ts';
@@ -22,7 +24,7 @@ function headlineOf({ places, namespaces, evictionSeconds }: AppFacts, t: Contex
   const count = (health: Health): number => rows.filter((row) => row.health === health).length;
   const hit = places.filter(({ off }) => off > 0);
   const names = hit.map(({ members }) => members.join(', ')).join(', ');
-  const off = hit.reduce((sum, place) => sum + place.off, 0);
+  const off = sum(hit.map((place) => place.off));
   const outage = hit.every(isOff) ? t('headline.off', { names }) : t('headline.someOff', { count: off });
   const knowledge = hit.some(({ unnoticed }) => unnoticed > 0)
     ? t('headline.unnoticed')
@@ -49,18 +51,13 @@ function drawPlaceHeader({ sheet, t, actions }: Context, place: Place, box: Rect
     ? { name: t(isOff(place) ? 'powerOn' : 'powerOff', { name: id }), onPress: () => switchPower(place) }
     : { name: members.join(', '), ...(kind === 'node' && { target: objectTarget(`nodes/${id}`) }) };
   sheet.thing({ ...box, ...thing, description: status }, () => {
-    const paint = off > 0 ? 'bad' : 'ink';
     const at = { x: box.x + box.width / 2, align: 'center', maxWidth: box.width - 2, size: 12 } as const;
-    const hasIcon = switchPower && sheet.widthOf(label, { size: 12, bold: true }) + 17 <= box.width;
-    const title = sheet.text(label, {
-      ...at,
-      x: at.x - (hasIcon ? 7 : 0),
-      y: box.y + (status === '' ? 10 : 2),
-      bold: true,
-      paint,
-    });
+    const hasRoom = sheet.widthOf(label, { size: 12, bold: true }) + 18 <= box.width;
+    const icon = hasRoom && (kind === 'node' ? Server : switchPower && Power);
+    const y = box.y + (status === '' ? 10 : 2);
+    const title = sheet.text(label, { ...at, x: at.x + (icon ? 8 : 0), y, bold: true });
     sheet.text(status, { ...at, y: box.y + 18, paint: off > 0 ? 'bad' : 'ink-soft' });
-    if (hasIcon) sheet.icon(Power, { x: title.x + title.width + 3, y: title.y + 2 }, 12, paint);
+    if (icon) sheet.icon(icon, { x: title.x - 16, y: y + 2 }, 12, 'ink-soft');
   });
   sheet.say(`${members.join(', ')}: ${status || t('hasPower')}`);
 }
@@ -80,7 +77,7 @@ function drawHeader(context: Context, places: readonly Place[], y: number): void
     else sheet.text(t('noNode'), { ...at, ...font, paint: 'wait' });
   }
   if (density !== 'dense') return;
-  const caption = { y: y + HEADER_HEIGHT - 18, size: 12, paint: 'ink-soft' } as const;
+  const caption = { y: y + HEADER_HEIGHT - 18, ...NOTE };
   const { services, names } = columns;
   if (services.width > 0) sheet.text(t('columns.services'), { x: services.x + 8, ...caption });
   sheet.text(t('columns.workloads'), { x: names.x + 8, maxWidth: names.width - 8, ...caption });
@@ -97,10 +94,7 @@ function drawBands({ sheet, columns }: Context, places: readonly Place[], y: num
 
 function countOmitted({ sheet, namespaces }: Context, facts: AppFacts, { shown }: Detail): void {
   const objectsIn = (all: readonly Namespace[]): number =>
-    all.reduce(
-      (sum, one) => sum + one.routers.length + one.quotas.length + one.grants.length + Number(one.rows.length === 0),
-      0,
-    );
+    sum(all.map((one) => one.routers.length + one.quotas.length + one.grants.length + Number(one.rows.length === 0)));
   sheet.omit('workloads', facts.namespaces.flatMap(({ rows }) => rows).length - shown.size);
   sheet.omit('details', objectsIn(facts.namespaces) - objectsIn(namespaces.map(({ namespace }) => namespace)));
 }
@@ -123,7 +117,7 @@ export function drawApp(facts: AppFacts, world: World, room: Room, actions: AppA
   const bodies = plan.namespaces.map((planned) => {
     const frame = { ...plan.columns.frame, y, height: planned.height };
     const body = y + bodyOffset(planned.namespace);
-    const rowsHeight = planned.rows.reduce((sum, { height }) => sum + height + ROW_GAP, 0);
+    const rowsHeight = sum(planned.rows.map(({ height }) => height + ROW_GAP));
     sheet.shape('box', frame, { fill: 'well', stroke: 'edge', strokeWidth: 1, radius: 12 });
     if (rowsHeight > 0) drawBands(context, places, body - 3, rowsHeight + 2);
     drawNamespace(context, planned, y, boxes);

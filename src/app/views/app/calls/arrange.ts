@@ -1,6 +1,7 @@
 import { Graph, layout } from '@dagrejs/dagre';
+import { sum } from '../../../kit/look/geometry.ts';
 import { idOf, type Link } from './model.ts';
-import { spread, sum } from './spread.ts';
+import { spread } from './spread.ts';
 
 /** Where the links go. A slot is a card's key, or a lane in which the links of one caller pass a rank together. */
 export interface Arrangement {
@@ -14,8 +15,8 @@ export interface Arrangement {
 export const LANE = 7;
 /** The breadth that ordering assumes for a card, and the most air between two cards. */
 const [USUAL_CARD, MAX_AIR] = [110, 28];
-/** How many times each rank is moved toward its neighbors. */
-const SWEEPS = 12;
+/** How many times each rank is moved toward its neighbors, and how many times it's reordered. */
+const [SWEEPS, PASSES] = [12, 3];
 const ROOT = 'root';
 
 export const isLane = (slot: string): boolean => slot.startsWith('lane ');
@@ -39,32 +40,22 @@ export function hopsOf({ stops }: Arrangement): Link[] {
   return [...new Map(hops.map((hop) => [idOf(hop), hop])).values()];
 }
 
-/**
- * Finds each slot's center between 0 and `extent`, near the slots that it's linked to. `breadthOf` includes a gap. With
- * `canReorder`, slots may pass each other once the picture has taken shape.
- */
-export function settle(
-  arrangement: Arrangement,
-  breadthOf: (slot: string) => number,
-  extent: number,
-  canReorder = false,
-): Map<string, number> {
-  const hops = hopsOf(arrangement);
-  const ranks = arrangement.ranks.map((slots) => [...slots]);
+/** Finds each slot's center between 0 and `extent`, near the slots that it's linked to. `breadthOf` includes a gap. */
+export function settle(one: Arrangement, breadthOf: (slot: string) => number, extent: number): Map<string, number> {
+  const [{ ranks }, hops] = [one, hopsOf(one)];
   const centers = new Map(ranks.flat().map((slot) => [slot, extent / 2]));
   // A lane follows only its own line, so that it goes straight on where it can.
   const pullOn = (slot: string): number => {
     const near = hops.flatMap(({ from, to }) => (to === slot ? from : from === slot && !isLane(slot) ? to : []));
-    return sum(near.map((one) => centers.get(one)!)) / near.length;
+    return sum(near.map((other) => centers.get(other)!)) / near.length;
   };
   for (let sweep = 0; sweep < SWEEPS; sweep++)
     for (const slots of ranks) {
-      if (canReorder && (sweep === 2 || sweep === 3)) slots.sort((a, b) => pullOn(a) - pullOn(b));
       const air = Math.min(MAX_AIR, (extent - sum(slots.map(breadthOf))) / slots.length);
       const airy = slots.map((slot) => breadthOf(slot) + (isLane(slot) ? Math.min(air, LANE) : air));
       spread(slots.map(pullOn), airy, 0, extent).forEach((center, at) => centers.set(slots[at]!, center));
     }
-  for (const slots of canReorder ? [] : ranks)
+  for (const slots of ranks)
     for (const lane of slots.filter(isLane)) {
       const isClear = (slot: string): boolean =>
         slot === lane || Math.abs(centers.get(slot)! - pullOn(lane)) >= (breadthOf(slot) + LANE) / 2;
@@ -73,10 +64,27 @@ export function settle(
   return centers;
 }
 
-const sortedBy = (arrangement: Arrangement, placeOf: (slot: string) => number): Arrangement => ({
-  ...arrangement,
-  ranks: arrangement.ranks.map((slots) => slots.toSorted((a, b) => placeOf(a) - placeOf(b))),
-});
+/** Moves each slot in turn to the place in its rank where the lines are shortest. dagre counts only crossings. */
+function shorten(ranks: string[][], hops: readonly Link[]): void {
+  const centers = new Map<string, number>();
+  const pack = (slots: readonly string[]): void => {
+    const breadths = slots.map((slot) => (isLane(slot) ? LANE : USUAL_CARD));
+    slots.forEach((slot, at) => centers.set(slot, sum(breadths.slice(0, at)) + (breadths[at]! - sum(breadths)) / 2));
+  };
+  const lengthWith = (slots: readonly string[]): number => {
+    pack(slots);
+    return sum(hops.map(({ from, to }) => Math.abs(centers.get(from)! - centers.get(to)!)));
+  };
+  ranks.forEach(pack);
+  for (let pass = 0; pass < PASSES; pass++)
+    for (const [rank, slots] of ranks.entries())
+      for (const slot of slots) {
+        const others = ranks[rank]!.filter((one) => one !== slot);
+        const orders = [ranks[rank]!, ...slots.map((_, at) => others.toSpliced(at, 0, slot))];
+        const lengths = orders.map(lengthWith);
+        pack((ranks[rank] = orders[lengths.indexOf(Math.min(...lengths))]!));
+      }
+}
 
 /** Orders each rank for few crossings. The result depends only on who calls whom, and not on any state or size. */
 export function arrange(unordered: Arrangement): Arrangement {
@@ -94,9 +102,8 @@ export function arrange(unordered: Arrangement): Arrangement {
   for (const [slot, rank] of rankOf)
     if (graph.inEdges(slot)!.length === 0) graph.setEdge(ROOT, slot, { minlen: rank + 1, weight: 0 });
   layout(graph);
-  const first = sortedBy(unordered, (slot) => (graph.node(slot) as { y: number }).y);
-  // dagre counts only crossings. Settling also shortens the lines.
-  const extent = USUAL_CARD * Math.max(...first.ranks.map(({ length }) => length));
-  const centers = settle(first, (slot) => (isLane(slot) ? LANE : USUAL_CARD), extent, true);
-  return sortedBy(first, (slot) => centers.get(slot)!);
+  const placeOf = (slot: string): number => (graph.node(slot) as { y: number }).y;
+  const ranks = unordered.ranks.map((slots) => slots.toSorted((a, b) => placeOf(a) - placeOf(b)));
+  shorten(ranks, hops);
+  return { ...unordered, ranks };
 }

@@ -1,9 +1,8 @@
 import { Box, PowerOff, Trash2, X } from 'lucide-react';
 import { describeLoad } from '../../../kit/components/load-text.ts';
-import { percentOf } from '../../../state/queries/traffic.ts';
-import { loadOf } from '../../../state/queries/traffic.ts';
+import { loadOf, percentOf } from '../../../state/queries/traffic.ts';
 import type { Rect } from '../../drawing/model.ts';
-import { drawPod } from '../../drawing/parts.ts';
+import { drawPod, NOTE } from '../../drawing/parts.ts';
 import type { Painter } from '../context.ts';
 import { drawDisk } from '../draw-pods.ts';
 import type { PodFacts, Row } from '../model.ts';
@@ -54,10 +53,6 @@ export function drawCardPods(painter: Painter, row: Row, area: Rect): void {
     drawDisk(painter, disk, { x: x + side / 4, y: y + 1, width: 0.75 * side, height: side - 2 }, '');
   });
   if (!isCrowded || !canCount) return;
-  sheet.text(`+${row.pods.length - pods.length}`, {
-    x: area.x + perLine * (side + GAP),
-    y: area.y + area.height / 2 - 8,
-    size: 12,
-    maxWidth: COUNT_WIDTH,
-  });
+  const at = { x: area.x + perLine * (side + GAP), y: area.y + area.height / 2 - 8, maxWidth: COUNT_WIDTH };
+  sheet.text(`+${row.pods.length - pods.length}`, { ...at, ...NOTE });
 }

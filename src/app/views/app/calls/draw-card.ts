@@ -2,8 +2,8 @@ import { CircleHelp, Globe, Users } from 'lucide-react';
 import { describeLoad } from '../../../kit/components/load-text.ts';
 import { percentOf } from '../../../state/queries/traffic.ts';
 import { shortNames } from '../../../kit/names/short-names.ts';
-import { centerOf, rightOf, type Rect, type Size } from '../../../kit/look/geometry.ts';
-import { CARD } from '../../drawing/parts.ts';
+import { centerOf, clamp, inset, rightOf, type Rect, type Size } from '../../../kit/look/geometry.ts';
+import { CARD, NOTE } from '../../drawing/parts.ts';
 import { objectTarget } from '../../drawing/values.ts';
 import { BUTTON, describeRow, drawButtons } from '../draw-row.ts';
 import { describeRouter, drawRouter } from '../draw-traffic.ts';
@@ -69,9 +69,8 @@ function drawTallContent(painter: GraphPainter, card: Card, inner: Rect, size: C
   if (card.type !== 'row' || card.row.kind === 'Service')
     return sheet.icon(card.type === 'host' ? Globe : CircleHelp, { ...pods, y: pods.y + 2 }, size.pod - 4, 'ink-faint');
   drawCardPods(painter, card.row, pods);
-  const soft = { size: 12, paint: 'ink-soft' } as const;
-  if (sheet.widthOf(card.row.kind, soft) + 3 * BUTTON - 3 <= inner.width)
-    sheet.text(card.row.kind, { x: inner.x, y: bottom - 16, ...soft });
+  if (sheet.widthOf(card.row.kind, NOTE) + 3 * BUTTON - 3 <= inner.width)
+    sheet.text(card.row.kind, { x: inner.x, y: bottom - 16, ...NOTE });
   drawButtons(painter, card.row, { x: rightOf(inner) - 3 * BUTTON + 3, y: bottom - BUTTON + 4 });
 }
 
@@ -79,7 +78,10 @@ function drawFlatContent(painter: GraphPainter, card: Card, inner: Rect, size: C
   // The pods' fill already says that they are Ready.
   const hasStatus = card.type !== 'row' || card.load || statusOf(painter, card).tone !== 'ok';
   const y = hasStatus && size.lines === 2 ? inner.y : centerOf(inner).y - size.nameSize / 2 - 2;
-  const width = inner.width - podsWidth(card, size);
+  const least = podsWidth(card, size);
+  // Extra pods, as in a rollout, can use the room that the name leaves.
+  const free = inner.width - painter.sheet.widthOf(card.name, { size: size.nameSize, bold: true }) - 1;
+  const width = inner.width - clamp(free, least, Math.max(least, podsWidth(card, size, rowOf(card)?.pods.length)));
   const pods = { x: inner.x + width + 7, y: y + (size.nameSize + 4 - size.pod) / 2, height: size.pod };
   if (card.type === 'row') drawCardPods(painter, card.row, { ...pods, width: rightOf(inner) - pods.x });
   const name = drawName(painter, card, { ...inner, y, width }, size.nameSize);
@@ -101,20 +103,9 @@ export function drawCard(painter: GraphPainter, card: Card, box: Rect, size: Car
     const isCalm = tone === 'ok' || tone === 'done';
     const stroke = !isCalm ? (`${tone}-fill` as const) : row?.isSubject || isLinked ? 'accent' : CARD.stroke;
     const fill = isLinked && isCalm ? 'accent-soft' : CARD.fill;
-    sheet.shape('box', box, {
-      fill,
-      stroke,
-      radius: size.lines === 1 ? 7 : 10,
-      dashed: !row || row.kind === 'Service',
-    });
-    const { padding } = size;
-    const side = sidePadding(size);
-    const inner = {
-      x: box.x + side,
-      y: box.y + padding,
-      width: box.width - 2 * side,
-      height: box.height - 2 * padding,
-    };
+    const dashed = !row || row.kind === 'Service';
+    sheet.shape('box', box, { fill, stroke, dashed, radius: size.lines === 1 ? 7 : 10 });
+    const inner = inset(box, sidePadding(size), size.padding);
     (size.lines === 3 ? drawTallContent : drawFlatContent)(painter, card, inner, size);
   });
 }

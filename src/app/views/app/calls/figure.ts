@@ -19,6 +19,8 @@ const MIN_PREFIX = 8;
 const MIN_ACROSS = 480;
 /** The most linked cards that are drawn large, and that leave room for their lines if each has two lines of text. */
 const [MAX_LARGE, MAX_TWO_LINES] = [8, 18];
+/** If a narrow room can't show every card, it shows at most this many. More would fit, but their lines would tangle. */
+const MAX_NARROW = 11;
 
 /** The subject, then the failures from their causes back to the users, and then the main ways from the users. */
 function byImportance({ cards, edges, causes }: CallGraph, main: readonly Link[]): Card[] {
@@ -56,7 +58,8 @@ export function callsFigure(graph: CallGraph, world: World, actions: AppActions,
     counts: { least, most: cards.length },
     draw: (room, count) => {
       const painter = { sheet: new Sheet(room), t: translate('appView'), world, actions, graph, prefix, shared, focus };
-      return drawCalls(painter, { axis, size, shown: cards.filter((card) => ranked.indexOf(card) < count) });
+      const most = count < cards.length && room.width < MIN_ACROSS ? Math.min(count, MAX_NARROW) : count;
+      return drawCalls(painter, { axis, size, shown: cards.filter((card) => ranked.indexOf(card) < most) });
     },
   });
   const { huge, large, medium, small } = sizes;
@@ -65,6 +68,7 @@ export function callsFigure(graph: CallGraph, world: World, actions: AppActions,
   const levels = [
     ...(ranks.size <= MAX_LARGE ? [level('x', huge), level('x', large)] : []),
     ...[level('x', medium), level('x', small)],
+    ...(ranks.size <= MAX_LARGE ? [level('y', large)] : []),
     ...(ranks.size <= MAX_TWO_LINES ? [level('y', medium), level('y', small)] : []),
     ...[level('x', line), level('y', line), level('x', small, 2), level('y', line, 2)],
   ];

@@ -1,10 +1,10 @@
 // Fits linked cards into a room. It computes from left to right, and swaps the axes for top to bottom.
-import { clamp, type Point, type Rect, type Size } from '../../../kit/look/geometry.ts';
+import { clamp, flip, sum, type Point, type Rect, type Size } from '../../../kit/look/geometry.ts';
 import { arrange, isLane, LANE, settle, withLanes, type Arrangement } from './arrange.ts';
 import type { Link } from './model.ts';
 import { ranksOf } from './ranks.ts';
 import { route, type Bundle, type Span } from './route.ts';
-import { grow, sum } from './spread.ts';
+import { grow } from './spread.ts';
 
 export interface Layout {
   readonly boxes: ReadonlyMap<string, Rect>;
@@ -129,8 +129,6 @@ function layOutAcross(links: readonly Link[], area: Rect, sizeOf: SizeOf): Layou
   return { ...place({ arrangement, breadths, depths, maxGap: MAX_COLUMN_GAP }, { ...area, height }, false), height };
 }
 
-const swap = ({ x, y, width, height }: Rect): Rect => ({ x: y, y: x, width: height, height: width });
-
 /** Top to bottom. It fits any width, because a full row continues in the next one. */
 function layOutDown(links: readonly Link[], area: Rect, sizeOf: SizeOf): Layout {
   const arrangement = ordered(wrap(links, area.width, (key) => sizeOf(key).width));
@@ -143,9 +141,9 @@ function layOutDown(links: readonly Link[], area: Rect, sizeOf: SizeOf): Layout 
     return grow(least, roomy, spare * 0.7);
   });
   const depths = columnWidths(arrangement, (key) => sizeOf(key).height);
-  const { boxes, paths, length } = place({ arrangement, breadths, depths, maxGap: MAX_ROW_GAP }, swap(area), true);
+  const { boxes, paths, length } = place({ arrangement, breadths, depths, maxGap: MAX_ROW_GAP }, flip(area), true);
   return {
-    boxes: new Map([...boxes].map(([key, box]) => [key, swap(box)])),
+    boxes: new Map([...boxes].map(([key, box]) => [key, flip(box)])),
     paths: new Map([...paths].map(([id, points]) => [id, points.map(({ x, y }) => ({ x: y, y: x }))])),
     height: Math.max(area.height, length),
   };

@@ -1,7 +1,8 @@
 // Routes the calls at right angles. In each gap between two ranks, the lines that leave one slot share one track, so a
 // caller has a single trunk with a branch to each callee. Positions are across the ranks, in pixels.
+import { sum } from '../../../kit/look/geometry.ts';
 import { hopsOf, isLane, type Arrangement } from './arrange.ts';
-import { spread, sum } from './spread.ts';
+import { spread } from './spread.ts';
 
 /** The lines that leave one slot through one gap. */
 export interface Bundle {

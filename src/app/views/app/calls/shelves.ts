@@ -1,5 +1,6 @@
 // The rows under the graph: for the workloads that nearly everything calls, and for those without calls.
 import { bottomOf, centerOf, rightOf, type Point, type Rect } from '../../../kit/look/geometry.ts';
+import { down } from '../../drawing/parts.ts';
 import { CARD_GAP } from './layout.ts';
 import { isRouter, touches, USERS, type Link } from './model.ts';
 
@@ -62,14 +63,10 @@ export function pathAside({ from, to }: Link, boxes: ReadonlyMap<string, Rect>, 
   const toChannel = (box: Rect, stub: number): Point[] => {
     const { x, y } = centerOf(box);
     const [right, bottom] = [rightOf(box), bottomOf(box)];
-    const byGutter = (level: number): Point[] => [
-      { x, y: level },
-      { x: gutter, y: level },
-      { x: gutter, y: channel },
-    ];
+    const byGutter = (level: number): Point[] => [{ x, y: level }, ...down(gutter, level, channel)];
     if (box.y > top + CHANNEL) return [{ x, y: box.y }, ...byGutter(box.y - CHANNEL / 2)];
-    if (box.y > top) return [box.y, channel].map((level) => ({ x, y: level }));
-    if (axis === 'x') return [{ x: right, y }, ...[y, channel].map((level) => ({ x: right + stub, y: level }))];
+    if (box.y > top) return down(x, box.y, channel);
+    if (axis === 'x') return [{ x: right, y }, ...down(right + stub, y, channel)];
     const isLowest = [...boxes.values()].every((other) => other.y <= box.y || other.y > top);
     return [{ x, y: bottom }, ...(isLowest ? [{ x, y: channel }] : byGutter(bottom + stub))];
   };

@@ -1,6 +1,4 @@
-import { clamp } from '../../../kit/look/geometry.ts';
-
-export const sum = (values: readonly number[]): number => values.reduce((total, one) => total + one, 0);
+import { clamp, sum } from '../../../kit/look/geometry.ts';
 
 /** Moves centers apart as little as it takes for their breadths to fit side by side, in order, from `start` to `end`. */
 export function spread(wanted: readonly number[], breadths: readonly number[], start: number, end: number): number[] {

@@ -72,7 +72,7 @@ export const appView = {
       },
       idle: 'Pale: no recent calls.',
       standIn: 'Pods with a marked corner run stand-ins.',
-      select: 'Select a workload to see all its calls.',
+      select: 'Select a workload to follow its calls.',
     },
   },
   columns: { services: 'Services', workloads: 'Workloads' },

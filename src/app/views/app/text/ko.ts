@@ -75,7 +75,7 @@ export const appView: Translation<typeof en> = {
       },
       idle: '옅은 선: 최근 호출 없음.',
       standIn: '모서리에 표시가 있는 파드는 모의 프로그램을 실행합니다.',
-      select: '워크로드를 선택하면 모든 호출이 표시됩니다.',
+      select: '워크로드를 선택하면 그 호출이 강조됩니다.',
     },
   },
   columns: { services: '서비스', workloads: '워크로드' },
