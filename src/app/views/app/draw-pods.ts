@@ -1,6 +1,6 @@
 import { PowerOff } from 'lucide-react';
 import { formatNumber } from '../../i18n/index.ts';
-import { nameParts } from '../../../read-cluster/pod-names.ts';
+import { workloadLabel } from '../../../read-cluster/pod-names.ts';
 import type { Paint, Point, Rect } from '../drawing/model.ts';
 import { drawPod } from '../drawing/parts.ts';
 import { objectTarget } from '../drawing/values.ts';
@@ -34,9 +34,9 @@ export function drawDisk(context: Painter, disk: DiskFacts, box: Rect, prefix: s
 function drawOnePod({ sheet, world }: Context, pod: PodFacts, box: Rect, prefix: string): void {
   const record = world.object(pod.key)!;
   if (box.width > box.height) {
-    const name = pod.ordinal === undefined ? nameParts(record).suffix || pod.name : pod.name;
-    const detail = pod.state === 'ok' && pod.status === 'Running' ? '' : pod.status;
-    return drawPod(sheet, world, record, box, { label: name.replace(prefix, ''), detail });
+    const label = (pod.ordinal === undefined ? workloadLabel(world, record) : pod.name).replace(prefix, '');
+    const isNamedWhole = pod.ordinal !== undefined && pod.status === 'Running';
+    return drawPod(sheet, world, record, box, { label, ...(isNamedWhole && { detail: '' }) });
   }
   const { ordinal = '' } = pod;
   const font = { size: box.width >= 30 ? 15 : 12, bold: true } as const;

@@ -2,7 +2,7 @@ import { CircleHelp, Globe, Users } from 'lucide-react';
 import { describeLoad } from '../../../kit/components/load-text.ts';
 import { percentOf } from '../../../state/queries/traffic.ts';
 import { shortNames } from '../../../kit/names/short-names.ts';
-import { centerOf, clamp, inset, rightOf, type Rect, type Size } from '../../../kit/look/geometry.ts';
+import { centerOf, inset, rightOf, type Rect, type Size } from '../../../kit/look/geometry.ts';
 import { CARD, NOTE } from '../../drawing/parts.ts';
 import { objectTarget } from '../../drawing/values.ts';
 import { BUTTON, describeRow, drawButtons } from '../draw-row.ts';
@@ -78,10 +78,10 @@ function drawFlatContent(painter: GraphPainter, card: Card, inner: Rect, size: C
   // The pods' fill already says that they are Ready.
   const hasStatus = card.type !== 'row' || card.load || statusOf(painter, card).tone !== 'ok';
   const y = hasStatus && size.lines === 2 ? inner.y : centerOf(inner).y - size.nameSize / 2 - 2;
-  const least = podsWidth(card, size);
-  // Extra pods, as in a rollout, can use the room that the name leaves.
+  // Further pods can use the room that the name leaves.
   const free = inner.width - painter.sheet.widthOf(card.name, { size: size.nameSize, bold: true }) - 1;
-  const width = inner.width - clamp(free, least, Math.max(least, podsWidth(card, size, rowOf(card)?.pods.length)));
+  const wanted = (rowOf(card)?.pods.length ?? 0) * (size.pod + 3) + 4;
+  const width = inner.width - Math.max(podsWidth(card, size), Math.min(free, wanted));
   const pods = { x: inner.x + width + 7, y: y + (size.nameSize + 4 - size.pod) / 2, height: size.pod };
   if (card.type === 'row') drawCardPods(painter, card.row, { ...pods, width: rightOf(inner) - pods.x });
   const name = drawName(painter, card, { ...inner, y, width }, size.nameSize);

@@ -58,9 +58,9 @@ const ROUTER = { minWidth: 100, height: 62 };
 export const sidePadding = ({ padding }: CardSize): number => Math.max(7, padding + 1);
 
 /** The width that a card keeps for its pods beside its name. It follows the desired pods, so a restart moves nothing. */
-export function podsWidth(card: Card, { lines, pod }: CardSize, pods = rowOf(card)?.desired ?? 0): number {
+export function podsWidth(card: Card, { lines, pod }: CardSize): number {
   const row = rowOf(card);
-  return !row || lines === 3 ? 0 : clamp(pods + row.disks.length, 1, PODS_BESIDE) * (pod + 3) + 4;
+  return !row || lines === 3 ? 0 : clamp(row.desired + row.disks.length, 1, PODS_BESIDE) * (pod + 3) + 4;
 }
 
 /** Measures the cards with their whole names. The users stand upright in a layout from left to right. */
