@@ -31,6 +31,17 @@ export function inset({ x, y, width, height }: Rect, dx: number, dy = dx): Rect 
   return { x: x + dx, y: y + dy, width: width - 2 * dx, height: height - 2 * dy };
 }
 
+/** The square of a size that has a point as its center. */
+export function squareAt({ x, y }: Point, size: number): Rect {
+  return { x: x - size / 2, y: y - size / 2, width: size, height: size };
+}
+
+/** The cell with an index in a grid that is filled row by row, with cells like the `first`. */
+export function gridCell(first: Rect, columns: number, gap: number, at: number): Rect {
+  const [column, row] = [at % columns, Math.floor(at / columns)];
+  return { ...first, x: first.x + column * (first.width + gap), y: first.y + row * (first.height + gap) };
+}
+
 /** Swaps a rectangle's axes. */
 export const flip = ({ x, y, width, height }: Rect): Rect => ({ x: y, y: x, width: height, height: width });
 

@@ -1,4 +1,5 @@
 // Chooses the detail and the scale of every drawn view. A view has no breakpoints of its own.
+import { sum } from '../../kit/look/geometry.ts';
 import { naturalScale } from '../../kit/look/viewport.ts';
 import type { Drawing, Figure, Item, Level, Room } from './model.ts';
 
@@ -29,7 +30,7 @@ export interface Fitted extends Drawing, Choice {
 
 export const largestScale = ({ width }: Room): number => Math.max(1, Math.min(MAX_SCALE, width / LEAST_WIDTH));
 
-export const omittedIn = ({ omitted }: Drawing): number => Object.values(omitted).reduce((sum, one) => sum + one, 0);
+export const omittedIn = ({ omitted }: Drawing): number => sum(Object.values(omitted));
 
 const mostOf = ({ counts }: Level): number => counts?.most ?? 0;
 const leastOf = (level: Level): number => Math.min(mostOf(level), level.counts?.least ?? 0);
@@ -64,10 +65,10 @@ function drawMost(figure: Figure, room: Room, level: number): Fitted {
 }
 
 const lettersIn = (items: readonly Item[]): number =>
-  items.reduce(
-    (sum, item) =>
-      sum + ('children' in item ? lettersIn(item.children) : 'text' in item ? item.text.replaceAll(' ', '').length : 0),
-    0,
+  sum(
+    items.map((item) =>
+      'children' in item ? lettersIn(item.children) : 'text' in item ? item.text.replaceAll(' ', '').length : 0,
+    ),
   );
 
 function magnify(figure: Figure, room: Room, smallest: Fitted): Fitted {

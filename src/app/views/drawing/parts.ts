@@ -7,11 +7,11 @@ import { describePod, podStateOf, podStatusOf } from '../../../read-cluster/pod-
 import { translate } from '../../i18n/index.ts';
 import { nameParts, workloadLabel } from '../../../read-cluster/pod-names.ts';
 import { componentIcon } from '../../kit/look/component-icons.ts';
-import { rightOf } from '../../kit/look/geometry.ts';
+import { rightOf, squareAt } from '../../kit/look/geometry.ts';
 import { versionOf } from '../../kit/look/workload-colors.ts';
 import type { World } from '../../state/index.ts';
 import type { Tone } from '../../ui/index.ts';
-import type { Paint, PodItem, PodState, Point, Rect, Thing } from './model.ts';
+import type { Paint, PodItem, PodState, Point, Rect, Style, Thing } from './model.ts';
 import type { Sheet } from './sheet.ts';
 
 export const BADGE_HEIGHT = 20;
@@ -21,6 +21,10 @@ export const HEADER_HEIGHT = 26;
 export const CARD = { fill: 'card', stroke: 'edge-strong' } as const;
 /** Secondary text. */
 export const NOTE = { size: 12, paint: 'ink-soft' } as const;
+/** Small text: plain, bold, and as Kubernetes would print it. */
+export const SMALL = { size: 12 } as const;
+export const LABEL = { size: 12, bold: true } as const;
+export const CODE = { size: 12, mono: true } as const;
 /** A link that is in use, and one that isn't. */
 export const ARROW = { stroke: 'accent', strokeWidth: 2, arrow: true } as const;
 export const IDLE = { stroke: 'wire', dashed: true } as const;
@@ -189,4 +193,21 @@ export function drawStatus(sheet: Sheet, text: string, tone: Tone, at: Point & {
   if (tone !== 'ok') return void drawBadge(sheet, text, tone, at);
   sheet.shape('pill', { x: at.x + 6, y: at.y + 6, width: 8, height: 8 }, { fill: 'ok-fill' });
   sheet.text(text, { x: at.x + 20, y: at.y + 2, maxWidth: at.maxWidth - 20, ...NOTE });
+}
+
+/** Draws an icon on a circle. A circle under 12 px has no room for it. */
+export function drawSign(sheet: Sheet, icon: LucideIcon, center: Point, size: number, style: Style): void {
+  const face = squareAt(center, Math.min(14, size - 4));
+  sheet.shape('pill', squareAt(center, size), style);
+  if (size >= 12) sheet.icon(icon, face, face.width, 'card');
+}
+
+/** Draws a button with an icon or a word on it. */
+export function drawButton(sheet: Sheet, button: Thing, face: LucideIcon | string): void {
+  const [x, y] = [button.x + button.width / 2, button.y + button.height / 2];
+  sheet.thing(button, () => {
+    sheet.shape('box', button, { ...CARD, fill: button.isPressed ? 'accent-soft' : 'card', radius: 7 });
+    if (typeof face === 'string') sheet.text(face, { x, y: y - 8, align: 'center', ...LABEL });
+    else sheet.icon(face, squareAt({ x, y }, 14), 14);
+  });
 }

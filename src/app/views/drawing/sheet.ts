@@ -1,10 +1,11 @@
 import type { LucideIcon } from 'lucide-react';
-import { shorten } from '../../kit/names/short-names.ts';
+import { shorten, shortNames } from '../../kit/names/short-names.ts';
 import { lineHeight } from './measure.ts';
 import type {
   Drawing,
   Font,
   Item,
+  Level,
   LineStyle,
   Omission,
   Outline,
@@ -43,6 +44,11 @@ export class Sheet {
 
   widthOf(text: string, font: Font = {}): number {
     return this.room.measure(text, font);
+  }
+
+  /** Shortens names to a width so that they can still be told apart. Each loses the `prefix`, if it has that. */
+  shortNames(names: readonly string[], maxWidth: number, font: Font, prefix?: string): ReadonlyMap<string, string> {
+    return shortNames(names, (text) => this.widthOf(text, font) <= maxWidth, prefix);
   }
 
   /** Draws one line of text and returns its box. */
@@ -122,6 +128,15 @@ export class Sheet {
     this.items = outer;
     return inner;
   }
+}
+
+/** A level's `draw` that gives a function a new sheet each time. */
+export function onSheet(draw: (sheet: Sheet, count: number) => void): Level['draw'] {
+  return (room, count) => {
+    const sheet = new Sheet(room);
+    draw(sheet, count);
+    return sheet.finish();
+  };
 }
 
 export const bottomOf = (item: Item): number =>

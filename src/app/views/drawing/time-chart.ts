@@ -3,6 +3,7 @@ import { SECOND_US } from '../../../protocol/time.ts';
 import { clockText, formatSpan } from '../../i18n/index.ts';
 import { lineHeight } from './measure.ts';
 import type { LineStyle, Paint, Point, Rect, Style } from './model.ts';
+import { across, down, drawSign } from './parts.ts';
 import type { Sheet, TextOptions } from './sheet.ts';
 import type { TimeRange } from './time-range.ts';
 
@@ -111,16 +112,13 @@ export class TimeChart {
   }
 
   /** Draws a check mark or a cross in a disk. */
-  result(isGood: boolean, { x, y }: Point, size = 16): void {
-    const box = { x: x - size / 2, y: y - size / 2, width: size, height: size };
-    this.sheet.shape('pill', box, { fill: isGood ? 'ok' : 'bad' });
-    if (size >= 12) this.sheet.icon(isGood ? Check : X, { x: box.x + 2, y: box.y + 2 }, size - 4, 'card');
+  result(isGood: boolean, center: Point, size = 16): void {
+    drawSign(this.sheet, isGood ? Check : X, center, size, { fill: isGood ? 'ok' : 'bad' });
   }
 
   /** Draws the sign of a container's restart. */
-  restart({ x, y }: Point): void {
-    this.sheet.shape('pill', { x: x - 8, y: y - 8, width: 16, height: 16 }, { fill: 'ink' });
-    this.sheet.icon(RotateCw, { x: x - 5.5, y: y - 5.5 }, 11, 'card');
+  restart(center: Point): void {
+    drawSign(this.sheet, RotateCw, center, 16, { fill: 'ink' });
   }
 
   /** The corners of a step line through samples, up to now. */
@@ -150,18 +148,12 @@ export class TimeChart {
 
   /** A horizontal line across the chart. */
   level(y: number, style: LineStyle = { stroke: 'edge', strokeWidth: 1 }): void {
-    this.guide(
-      [this.left, this.right].map((x) => ({ x, y })),
-      style,
-    );
+    this.guide(across(y, this.left, this.right), style);
   }
 
   /** A vertical line through a lane. */
   upright(us: number, { y, height }: Lane, style: LineStyle): void {
-    this.guide(
-      [y, y + height].map((at) => ({ x: this.x(us), y: at })),
-      style,
-    );
+    this.guide(down(this.x(us), y, y + height), style);
   }
 
   /** Draws the times in the top `AXIS_HEIGHT` of a lane, with grid lines through the rest. */

@@ -1,10 +1,10 @@
 // Labels the objects of a mistake with the values that disagree, wherever a drawing has room beside them.
-import { overlaps } from '../../kit/look/geometry.ts';
+import { bottomOf, inset, overlaps } from '../../kit/look/geometry.ts';
 import type { ValueTag } from '../../state/navigation/highlight.ts';
 import type { Drawing, Item, Point, Rect, Room } from './model.ts';
+import { down, LABEL } from './parts.ts';
 import { Sheet } from './sheet.ts';
 
-const FONT = { size: 12, bold: true } as const;
 const [HEIGHT, PADDING, GAP, MAX_WIDTH] = [20, 5, 4, 280];
 /** How many places above and below its object a tag tries. */
 const STEPS = 16;
@@ -58,31 +58,22 @@ export function withValueTags<D extends Drawing>(
     const [own, box] = [boxOf(keys[0]!), keys.map(boxOf).find(Boolean)];
     if (!box) continue;
     const label = own ? text : `${name} · ${text}`;
-    const width = Math.min(sheet.widthOf(label, FONT), MAX_WIDTH, drawing.width - 2 * PADDING) + 2 * PADDING;
+    const width = Math.min(sheet.widthOf(label, LABEL), MAX_WIDTH, drawing.width - 2 * PADDING) + 2 * PADDING;
     const others = taken.filter((one) => !contains(one, box));
     const place = [...placesBeside(box, width, drawing)].find(
       (one) => one.y + HEIGHT <= maxHeight && !others.some((other) => overlaps(one, other)),
     );
     sheet.say(`${name}: ${text}`);
-    if (own && tone === 'bad')
-      outlines.shape(
-        'box',
-        { x: box.x - 2, y: box.y - 2, width: box.width + 4, height: box.height + 4 },
-        { stroke: tone, strokeWidth: 2, radius: 8 },
-      );
+    if (own && tone === 'bad') outlines.shape('box', inset(box, -2), { stroke: tone, strokeWidth: 2, radius: 8 });
     if (!place) continue;
     const [x, isBelow] = [Math.max(place.x, box.x) + 12, place.y > box.y];
-    const stem = {
-      x,
-      y: isBelow ? box.y + box.height : place.y + HEIGHT,
-      width: 1,
-      height: isBelow ? place.y - box.y - box.height : box.y - place.y - HEIGHT,
-    };
+    const [top, bottom] = isBelow ? [bottomOf(box), place.y] : [bottomOf(place), box.y];
+    const stem = { x, y: top, width: 1, height: bottom - top };
     if (stem.height > 0 && !others.some((other) => overlaps(stem, other)))
-      sheet.line([stem, { x, y: stem.y + stem.height }], { stroke: tone });
+      sheet.line(down(x, top, bottom), { stroke: tone });
     taken.push(place);
     sheet.shape('box', place, { fill: `${tone}-soft`, stroke: tone, strokeWidth: 1, radius: 4 });
-    sheet.text(label, { ...FONT, x: place.x + PADDING, y: place.y + 2, maxWidth: width - 2 * PADDING + 1 });
+    sheet.text(label, { ...LABEL, x: place.x + PADDING, y: place.y + 2, maxWidth: width - 2 * PADDING + 1 });
   }
   const [added, outlined] = [sheet.finish(), outlines.finish()];
   // The outlines go over the objects, but under the marks on their edges.
