@@ -1,14 +1,24 @@
 import { ArrowUp, Cpu, Key, Tag, type LucideIcon } from 'lucide-react';
 import { translate } from '../../i18n/index.ts';
 import { workloadLabel } from '../../../read-cluster/pod-names.ts';
-import { rightOf, type Rect } from '../../kit/look/geometry.ts';
-import { BADGE_HEIGHT, drawBadge, drawNodeHeader, HEADER_HEIGHT } from '../drawing/parts.ts';
+import { rightOf, sum, type Rect } from '../../kit/look/geometry.ts';
+import {
+  across,
+  BADGE_HEIGHT,
+  CODE,
+  down,
+  drawBadge,
+  drawNodeHeader,
+  HEADER_HEIGHT,
+  LABEL,
+  NOTE,
+} from '../drawing/parts.ts';
 import type { Sheet } from '../drawing/sheet.ts';
 import { drawResizes, resizingOf } from './draw-resize.ts';
 import type { Bin, Block, Capacity } from './facts.ts';
 import { amountText } from './resources.ts';
 import { scoreRows, signed, type FitVerdict, type ScorePart } from './verdict.ts';
-import { drawBlock, drawPreemptor, LABELED, NOTE, type Scene } from './draw-block.ts';
+import { drawBlock, drawPreemptor, LABELED, type Scene } from './draw-block.ts';
 
 const INSET = 4;
 export const LID_HEIGHT = 20;
@@ -34,7 +44,7 @@ function drawHidden({ sheet, scale, facts }: Scene, { hidden }: Bin, space: Rect
 function drawStack(scene: Scene, blocks: readonly Block[], space: Rect, headroom: number, rim: number): void {
   const { x, y: ceiling, width, height: room } = space;
   const shelves: Block[][] = [];
-  const heightOf = (shelf: readonly Block[]): number => scene.scale * shelf.reduce((sum, one) => sum + one.request, 0);
+  const heightOf = (shelf: readonly Block[]): number => scene.scale * sum(shelf.map(({ request }) => request));
   for (const block of blocks.filter(({ request }) => request > 0)) {
     const shelf = shelves.at(-1);
     if (shelf && heightOf(shelf) < LABELED && heightOf([block]) < LABELED) shelf.push(block);
@@ -66,12 +76,12 @@ function drawStack(scene: Scene, blocks: readonly Block[], space: Rect, headroom
         `${scene.labelOf(workloadLabel(scene.world, pod))} ${amountText(request, scene.facts.resource)}`,
     )
     .join(', ');
-  scene.sheet.text(caption, { x: x + 3, y: floor - LINE - 2, size: 12, bold: true, maxWidth: width - 6 });
+  scene.sheet.text(caption, { x: x + 3, y: floor - LINE - 2, ...LABEL, maxWidth: width - 6 });
 }
 
 /** The room that deferred resizes are waiting for, as an outline on top of the pods. `box` is all that is requested. */
 function drawDeferred({ sheet, scale }: Scene, { blocks, hidden, requested }: Bin, box: Rect): void {
-  const held = blocks.reduce((sum, { request }) => sum + request, hidden);
+  const held = hidden + sum(blocks.map(({ request }) => request));
   const height = box.height - held * scale - 1;
   if (requested > held && height > 0)
     sheet.shape('box', { ...box, height }, { ...OUTLINE, fill: 'wait-soft', stroke: 'wait' });
@@ -112,13 +122,7 @@ function drawLid({ sheet }: Scene, { taints }: Bin, isOpen: boolean, box: Rect):
   const name = t('taint', { taint: taints.join(', ') });
   sheet.thing({ ...box, name, description: t(isOpen ? 'tolerated' : 'taintHelp') }, () => {
     sheet.shape('box', box, { fill: isOpen ? 'card' : 'wait-soft', stroke: 'wait', dashed: isOpen, radius: 5 });
-    const options = {
-      size: 12,
-      mono: true,
-      bold: true,
-      paint: 'wait',
-      maxWidth: box.width - (isOpen ? 40 : 8),
-    } as const;
+    const options = { ...CODE, bold: true, paint: 'wait', maxWidth: box.width - (isOpen ? 40 : 8) } as const;
     if (isOpen) sheet.icon(Key, { x: box.x + 4, y: box.y + 3 }, 14, 'ok');
     const whole = taints[0] + (taints.length > 1 ? ` +${taints.length - 1}` : '');
     const text = sheet.widthOf(whole, options) <= options.maxWidth ? whole : whole.replace(/:\w+/, '');
@@ -217,7 +221,7 @@ export function drawBin(scene: Scene, bin: Bin, verdict: FitVerdict | undefined,
   const inside = { x: x + INSET, y, width: width - 2 * INSET, height: floor - y };
   const level = Math.max(y, floor - bin.requested * scale);
   sheet.shape('box', { x, y: rim, width, height: floor - rim + 2 }, { fill: 'card', radius: 0 });
-  const walls = [rim, floor + 2, floor + 2, rim].map((wallY, at) => ({ x: at < 2 ? x + 1 : x + width - 1, y: wallY }));
+  const walls = [...down(x + 1, rim, floor + 2), ...down(x + width - 1, floor + 2, rim)];
   sheet.line(walls, { stroke: 'done-fill', isGuide: true });
   // Once the pod has a node, an outline on another one would look like a second placement.
   const hasGhost = verdict && facts.subject!.isLifted && (verdict.fits || verdict.isFull) && facts.subject!.request > 0;
@@ -233,9 +237,8 @@ export function drawBin(scene: Scene, bin: Bin, verdict: FitVerdict | undefined,
   const gap = level - rim - (hasGhost ? facts.subject!.request * scale : 0);
   if (gap >= 24 && !facts.isChain)
     sheet.text(free, { ...NOTE, x: x + width / 2, y: rim + 4, align: 'center', maxWidth: width - 8 });
-  const ends = [x - 3, x + width + 3].map((endX) => ({ x: endX, y: rim }));
   sheet.line(
-    ends,
+    across(rim, x - 3, x + width + 3),
     hasGhost && verdict.isFull
       ? { stroke: 'bad', strokeWidth: 3, isGuide: true }
       : { stroke: 'ink-soft', dashed: true, isGuide: true },
@@ -254,7 +257,7 @@ export function drawBin(scene: Scene, bin: Bin, verdict: FitVerdict | undefined,
   let top = floor + HEADER_HEIGHT;
   traitsOf(bin).forEach(([icon, text], row) => {
     sheet.icon(icon, { x, y: top + row * LINE + 4 }, 12, 'ink-soft');
-    sheet.text(text, { x: x + 15, y: top + row * LINE + 2, size: 12, mono: true, maxWidth: width - 15 });
+    sheet.text(text, { x: x + 15, y: top + row * LINE + 2, ...CODE, maxWidth: width - 15 });
   });
   drawResizes(scene, resizingOf(bin), { x: x - 3, y: top + rows.labels, width: width + 6 });
   top += rows.labels + rows.resizes;

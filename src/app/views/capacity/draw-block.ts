@@ -6,7 +6,7 @@ import { translate } from '../../i18n/index.ts';
 import { shortPodName, workloadLabel } from '../../../read-cluster/pod-names.ts';
 import type { World } from '../../state/index.ts';
 import type { Font, Rect } from '../drawing/model.ts';
-import { drawPod } from '../drawing/parts.ts';
+import { across, down, drawPod } from '../drawing/parts.ts';
 import type { Sheet } from '../drawing/sheet.ts';
 import type { Bin, Block, Capacity } from './facts.ts';
 import { amountText, limitOf, requestOf } from './resources.ts';
@@ -26,7 +26,6 @@ export interface Scene {
 
 /** The least height at which a block has a label. Lower ones share a shelf, with their areas still to scale. */
 export const LABELED = 20;
-export const NOTE = { size: 12, paint: 'ink-soft' } as const;
 
 const relationIcons = { attracts: Magnet, repels: Ban, victim: Trash2 };
 
@@ -53,14 +52,7 @@ function memoryRequestText(pod: ObjectRecord): string {
 function drawRequestLevel({ sheet, scale }: Scene, pod: ObjectRecord, { x, y, width, height }: Rect): void {
   const level = y + height - requestOf(pod, 'memory') * scale;
   const isInside = level >= y + 22 && level <= y + height - 20;
-  if (isInside)
-    sheet.line(
-      [
-        { x: x + 2, y: level },
-        { x: x + width - 2, y: level },
-      ],
-      { stroke: 'on-color', dashed: true, isGuide: true },
-    );
+  if (isInside) sheet.line(across(level, x + 2, x + width - 2), { stroke: 'on-color', dashed: true, isGuide: true });
   const limit = limitOf(pod, 'memory');
   const texts = [
     memoryRequestText(pod),
@@ -162,7 +154,7 @@ export function drawPreemptor({ sheet, world, facts }: Scene, { blocks }: Bin, {
       ...priorityFont({ ...box, height }),
     });
   };
-  const ends = [y + box.height, y + height].map((end) => ({ x: x + width / 2, y: end }));
+  const ends = down(x + width / 2, y + box.height, y + height);
   if (height - box.height >= 10) sheet.line(ends, { stroke: 'bad', strokeWidth: 3, arrow: true });
   drawPod(sheet, world, pod, box, { note: priority, part: 'waiting', draw });
   sheet.say(`${label}: ${priority}`);

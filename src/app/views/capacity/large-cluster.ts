@@ -1,5 +1,6 @@
 import { append } from '../../../protocol/collections.ts';
 import { translate } from '../../i18n/index.ts';
+import { sum } from '../../kit/look/geometry.ts';
 import type { LargeCluster } from '../../state/index.ts';
 import type { Drawing, Figure, Room } from '../drawing/model.ts';
 import { Sheet } from '../drawing/sheet.ts';
@@ -28,7 +29,7 @@ function drawZones(zones: readonly (readonly [string, readonly number[]])[], cou
   sheet.say(t('large.about'));
   const height = Math.max(LEAST_HEIGHT, (room.height - y) / count);
   for (const [zone, shares] of zones.slice(0, count)) {
-    const percent = Math.round((100 * shares.reduce((sum, share) => sum + share, 0)) / shares.length);
+    const percent = Math.round((100 * sum(shares)) / shares.length);
     const summary = t('large.zone', { zone, count: shares.length, percent });
     sheet.say(summary);
     sheet.text(summary, { x: 0, y, bold: true, maxWidth: room.width });

@@ -2,13 +2,14 @@ import { GPU } from '../../../read-cluster/nodes.ts';
 import { keyOf } from '../../../read-cluster/objects.ts';
 import { translate } from '../../i18n/index.ts';
 import { nameParts, workloadLabel } from '../../../read-cluster/pod-names.ts';
-import { sharedPrefix, shortNames } from '../../kit/names/short-names.ts';
+import { sharedPrefix } from '../../kit/names/short-names.ts';
 import type { World } from '../../state/index.ts';
 import type { Drawing, Figure, Level, Rect, Room } from '../drawing/model.ts';
-import { BADGE_HEIGHT, HEADER_HEIGHT } from '../drawing/parts.ts';
+import { BADGE_HEIGHT, HEADER_HEIGHT, NOTE } from '../drawing/parts.ts';
 import { Sheet } from '../drawing/sheet.ts';
+import { objectTarget } from '../drawing/values.ts';
 import { CHIP_ROW, drawBin, heightUnderFloor, LID_HEIGHT, LINE, traitsOf, unsizedOf, type Rows } from './draw-bin.ts';
-import { NOTE, type Scene } from './draw-block.ts';
+import type { Scene } from './draw-block.ts';
 import { drawQueue, drawQueueLine } from './draw-queue.ts';
 import { RESIZE_ROW, resizingOf } from './draw-resize.ts';
 import type { Bin, Capacity } from './facts.ts';
@@ -31,14 +32,10 @@ function labelsOf(sheet: Sheet, world: Scene['world'], { bins, subject }: Capaci
   const own = pods.filter(({ object }) => object.metadata.namespace !== 'kube-system');
   const prefix = sharedPrefix(own.map((pod) => workloadLabel(world, pod)));
   const nodes = bins.map(({ name }) => name);
-  const within = (width: number, mono: boolean) => (text: string) => sheet.widthOf(text, { bold: true, mono }) <= width;
+  const workloads = pods.map((pod) => workloadLabel(world, pod));
   const labels = new Map([
-    ...shortNames(
-      pods.map((pod) => workloadLabel(world, pod)),
-      within(binWidth - (binWidth >= 178 ? 120 : 60), false),
-      prefix,
-    ),
-    ...shortNames(nodes, within(binWidth - 28, true)),
+    ...sheet.shortNames(workloads, binWidth - (binWidth >= 178 ? 120 : 60), { bold: true }, prefix),
+    ...sheet.shortNames(nodes, binWidth - 28, { bold: true, mono: true }),
   ]);
   return { prefix, labelOf: (name: string): string => labels.get(name) ?? name };
 }
@@ -82,11 +79,7 @@ function drawAxis({ sheet, facts, scale }: Scene, most: number, right: number, f
 /** In a question, people point at a node's bin and not only at the name bar under it. */
 function offerBin({ sheet, facts }: Scene, { name }: Bin, box: Rect): void {
   if (!facts.shown.includes(`node/${name}`)) return;
-  sheet.thing({
-    ...box,
-    name: translate('capacity')('binOf', { name }),
-    target: { kind: 'object', key: `nodes/${name}` },
-  });
+  sheet.thing({ ...box, name: translate('capacity')('binOf', { name }), target: objectTarget(`nodes/${name}`) });
 }
 
 interface Detail {

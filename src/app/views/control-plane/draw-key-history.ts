@@ -1,7 +1,7 @@
 // One key in etcd, with a document for each of its values.
 import { translate } from '../../i18n/index.ts';
 import type { Rect } from '../drawing/model.ts';
-import { CARD } from '../drawing/parts.ts';
+import { CARD, CODE, LABEL } from '../drawing/parts.ts';
 import type { Sheet } from '../drawing/sheet.ts';
 import { caughtUp, drawEtcd, type Keys } from './draw-keys.ts';
 import type { Etcd } from './members.ts';
@@ -68,15 +68,15 @@ function drawCard(sheet: Sheet, keys: Keys, { version, state, revisions, isOpen 
       sheet.widthOf(text, { size, mono, bold: true }) <= at.maxWidth;
     const fill = isReadable ? 'card' : 'well';
     sheet.shape('document', box, { fill, stroke: isCurrent ? 'accent' : CARD.stroke, dashed: !isReadable });
-    sheet.text(t(`history.${state}`), { ...at, y: box.y + 5, size: 12, bold: true, paint });
-    sheet.text(fits(title, 12, false) ? title : revisions, { ...at, y: box.y + 22, size: 12, bold: true });
+    sheet.text(t(`history.${state}`), { ...at, y: box.y + 5, ...LABEL, paint });
+    sheet.text(fits(title, 12, false) ? title : revisions, { ...at, y: box.y + 22, ...LABEL });
     if (note) sheet.paragraph(note, { ...at, y: box.y + 56, size: 12, paint: isReadable ? 'accent' : 'ink-soft' });
     const pitch = (box.height - 46) / FIELDS;
     fields.forEach(({ path, value = t('history.unset'), isChanged }, index) => {
       const y = box.y + 44 + index * pitch + (pitch - 40) / 2;
       const size = ([18, 15] as const).find((one) => fits(value, one, true)) ?? 12;
       const ink = isChanged && isCurrent ? 'accent' : 'ink';
-      sheet.text(path, { ...at, y, size: 12, mono: true, paint: 'ink-soft' });
+      sheet.text(path, { ...at, y, ...CODE, paint: 'ink-soft' });
       sheet.text(value, { ...at, y: y + 16, size, mono: true, bold: true, paint: ink });
     });
   });
@@ -107,6 +107,6 @@ export function drawKeyHistory(sheet: Sheet, etcd: Etcd, keys: Keys, box: Rect):
     ...(compactRevision > 0 ? [t('etcd.compactedUpTo', { revision: compactRevision })] : []),
   ].join(' · ');
   if (!note) return;
-  sheet.text(note, { ...center, y: box.y + box.height - 25, size: 12, bold: true });
+  sheet.text(note, { ...center, y: box.y + box.height - 25, ...LABEL });
   sheet.say(note);
 }

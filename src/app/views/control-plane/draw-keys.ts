@@ -1,10 +1,9 @@
 import { Trash2 } from 'lucide-react';
 import { SECOND_US } from '../../../protocol/time.ts';
 import { translate } from '../../i18n/index.ts';
-import { shortNames } from '../../kit/names/short-names.ts';
 import { bottomOf, rightOf } from '../../kit/look/geometry.ts';
 import type { Rect } from '../drawing/model.ts';
-import { across, CARD, drawComponent, NOTE } from '../drawing/parts.ts';
+import { across, CARD, CODE, drawComponent, NOTE } from '../drawing/parts.ts';
 import type { Sheet } from '../drawing/sheet.ts';
 import { isUp, type Etcd } from './members.ts';
 import { isCompacted, type KeyHistory, type Version } from './revisions.ts';
@@ -69,8 +68,7 @@ function drawVersion(
 ) {
   const [x, y] = [cell.x + cell.width / 2, cell.y + cell.height / 2];
   const hasLabel = Boolean(label) && (look === 'current' || look === 'old');
-  const font = { size: 12, mono: true } as const;
-  const width = hasLabel ? Math.min(cell.width, sheet.widthOf(label!, font) + 12) : look === 'deleted' ? 20 : 12;
+  const width = hasLabel ? Math.min(cell.width, sheet.widthOf(label!, CODE) + 12) : look === 'deleted' ? 20 : 12;
   const height = hasLabel || look === 'deleted' ? 20 : 12;
   const box = { x: x - width / 2, y: y - height / 2, width, height };
   const stroke = look === 'compacted' || look === 'deleted' ? 'ink-soft' : 'accent';
@@ -82,7 +80,7 @@ function drawVersion(
   });
   if (look === 'deleted') sheet.icon(Trash2, { x: x - 6, y: y - 6 }, 12, 'ink-soft');
   const paint = look === 'current' ? 'on-accent' : 'accent';
-  if (hasLabel) sheet.text(label!, { x, y: y - 8, align: 'center', maxWidth: width - 2, paint, ...font });
+  if (hasLabel) sheet.text(label!, { x, y: y - 8, align: 'center', maxWidth: width - 2, paint, ...CODE });
 }
 
 function drawRow(sheet: Sheet, keys: Keys, history: KeyHistory, grid: Grid, y: number): void {
@@ -105,8 +103,7 @@ function drawRow(sheet: Sheet, keys: Keys, history: KeyHistory, grid: Grid, y: n
     const name = t('etcd.version', { key: path, revision: version.revision });
     const press = { isPressed: version === keys.selected, onPress: () => keys.onSelect(version) };
     // Only the subject's value is worth showing in part.
-    const isShown =
-      history === keys.histories[0] || sheet.widthOf(description, { size: 12, mono: true }) < cell.width - 2;
+    const isShown = history === keys.histories[0] || sheet.widthOf(description, CODE) < cell.width - 2;
     const label = isShown ? labelOf(version) : undefined;
     sheet.thing({ ...cell, name, description, ...press }, () => drawVersion(sheet, cell, label, look));
   }
@@ -129,7 +126,7 @@ function drawColumns(sheet: Sheet, grid: Grid, selected: Version | undefined): v
     const bold = revision === selected?.revision;
     if (bold)
       sheet.shape('box', { ...grid, x: x - grid.step / 2, width: grid.step }, { fill: 'accent-soft', radius: 6 });
-    const font = { size: 12, mono: true, bold, paint: bold ? 'ink' : 'ink-soft' } as const;
+    const font = { ...CODE, bold, paint: bold ? 'ink' : 'ink-soft' } as const;
     sheet.text(String(revision), { x, y: grid.y + 2, align: 'center', maxWidth: grid.step, ...font });
   }
 }
@@ -148,10 +145,9 @@ export function drawKeys(sheet: Sheet, etcd: Etcd, keys: Keys, box: Rect): void 
   const t = translate('controlPlaneView');
   drawEtcd(sheet, caughtUp(etcd, keys), box);
   const paths = keys.histories.map(({ path }) => path.slice(REGISTRY.length));
-  const font = { size: 12, mono: true } as const;
-  const longest = Math.max(130, ...paths.map((path) => sheet.widthOf(path, { ...font, bold: true })));
+  const longest = Math.max(130, ...paths.map((path) => sheet.widthOf(path, { ...CODE, bold: true })));
   const nameWidth = Math.min(longest, Math.max(box.width * 0.46, box.width - 28 - 3 * COLUMN));
-  const names = shortNames(paths, (text) => sheet.widthOf(text, { ...font, bold: true }) <= nameWidth);
+  const names = sheet.shortNames(paths, nameWidth, { ...CODE, bold: true });
   const area = {
     x: box.x + nameWidth + 18,
     y: box.y + 24,
@@ -178,7 +174,7 @@ export function drawKeys(sheet: Sheet, etcd: Etcd, keys: Keys, box: Rect): void 
       sheet.text(names.get(paths[at]!)!, {
         x: box.x + 10,
         y: y + 5,
-        ...font,
+        ...CODE,
         bold,
         struck: !exists,
         paint: bold ? 'ink' : 'ink-soft',

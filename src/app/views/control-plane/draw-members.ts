@@ -1,11 +1,10 @@
 import { Crown, Database } from 'lucide-react';
 import { translate } from '../../i18n/index.ts';
 import { hasLostLease } from '../../kit/failures/lost-lease.ts';
-import { shortNames } from '../../kit/names/short-names.ts';
 import { componentIcon } from '../../kit/look/component-icons.ts';
-import { rightOf } from '../../kit/look/geometry.ts';
+import { gridCell, rightOf } from '../../kit/look/geometry.ts';
 import type { Paint, Point, Rect } from '../drawing/model.ts';
-import { ARROW, CARD, down, drawComponent, drawNode, HEADER_HEIGHT, NOTE } from '../drawing/parts.ts';
+import { ARROW, down, drawButton, drawComponent, drawNode, HEADER_HEIGHT, NOTE } from '../drawing/parts.ts';
 import type { Sheet } from '../drawing/sheet.ts';
 import type { Snapshot } from '../drawing/snapshot.ts';
 import { conditionOf, isUp, leaseOf, type Etcd, type Member } from './members.ts';
@@ -83,20 +82,11 @@ function drawSwitch(sheet: Sheet, member: Member, under: Rect, onToggle: (member
   const t = translate('controlPlaneView');
   const verb = isUp(member) ? 'stop' : 'start';
   const box = { x: under.x + under.width / 2 - 28, y: under.y + under.height + 4, width: 56, height: 24 };
-  sheet.thing(
-    { ...box, name: t(`member.${verb}Named`, { name: member.machine }), onPress: () => onToggle(member) },
-    () => {
-      sheet.shape('box', box, { ...CARD, radius: 7 });
-      sheet.text(t(`member.${verb}`), { x: box.x + 28, y: box.y + 4, align: 'center', size: 12, bold: true });
-    },
-  );
+  const name = t(`member.${verb}Named`, { name: member.machine });
+  drawButton(sheet, { ...box, name, onPress: () => onToggle(member) }, t(`member.${verb}`));
 }
 
-const labelsOf = (sheet: Sheet, members: readonly Member[], width: number) =>
-  shortNames(
-    members.map(({ machine }) => machine),
-    (text) => sheet.widthOf(text, { bold: true }) <= width - 10,
-  );
+const machinesOf = (members: readonly Member[]): string[] => members.map(({ machine }) => machine);
 
 /** Draws etcd's members, with an arrow from the leader to each member that follows it. Returns their bottom. */
 export function drawMembers(sheet: Sheet, { members }: Etcd, top: number, onToggle?: (member: Member) => void): number {
@@ -104,7 +94,7 @@ export function drawMembers(sheet: Sheet, { members }: Etcd, top: number, onTogg
   const width = Math.min(150, step - 8);
   const left = (sheet.room.width - step * members.length + step - width) / 2;
   const boxes = members.map((_, at) => ({ x: left + at * step, y: top + 20, width, height: MEMBER_HEIGHT }));
-  const labels = labelsOf(sheet, members, width);
+  const labels = sheet.shortNames(machinesOf(members), width - 10, { bold: true });
   members.forEach((member, at) => {
     const leader = members.findIndex(({ machine, state }) => machine === member.leader && state === 'leader');
     if (leader >= 0 && leader !== at && isUp(member)) {
@@ -122,7 +112,7 @@ export function drawMemberRevisions(sheet: Sheet, { members }: Etcd, under: Rect
   const t = translate('controlPlaneView');
   const [step, top, height] = [under.width / members.length, under.y + under.height, 44];
   const width = Math.min(130, step - 6);
-  const labels = labelsOf(sheet, members, width);
+  const labels = sheet.shortNames(machinesOf(members), width - 10, { bold: true });
   members.forEach((member, at) => {
     const { machine, revision, state } = member;
     const x = under.x + (at + 0.5) * step;
@@ -185,9 +175,7 @@ export function drawLeaders(sheet: Sheet, snapshot: Snapshot, etcd: Etcd, top: n
   const width = Math.min(400, (sheet.room.width + 8) / columns - 8);
   const left = (sheet.room.width - columns * (width + 8) + 8) / 2;
   const height = HEADER_HEIGHT + COMPONENTS.length * ROW + 5;
-  machines.forEach((machine, at) => {
-    const [x, y] = [left + (at % columns) * (width + 8), top + Math.floor(at / columns) * (height + 8)];
-    drawMachine(sheet, snapshot, etcd, machine, { x, y, width, height });
-  });
+  const first = { x: left, y: top, width, height };
+  machines.forEach((machine, at) => drawMachine(sheet, snapshot, etcd, machine, gridCell(first, columns, 8, at)));
   return top + Math.ceil(machines.length / columns) * (height + 8) - 8;
 }

@@ -2,7 +2,7 @@ import { User } from 'lucide-react';
 import type { GrantReport, RequestReport, WebhookReport } from '../../../protocol/index.ts';
 import { translate } from '../../i18n/index.ts';
 import type { Rect } from '../drawing/model.ts';
-import { across, CARD, drawBadge } from '../drawing/parts.ts';
+import { across, CARD, drawBadge, LABEL } from '../drawing/parts.ts';
 import { Sheet } from '../drawing/sheet.ts';
 import { hasFailed } from './request.ts';
 
@@ -28,7 +28,7 @@ function drawChain(sheet: Sheet, { user, grants }: RequestReport, { x, y, width 
   sheet.thing({ x, y, width: userWidth, height: 52, name: `${t('rbac.user')} ${user}` }, () => {
     sheet.icon(User, { x: x + userWidth / 2 - 14, y: y + 2 }, 28, 'accent');
     const name = user.slice(user.lastIndexOf(':') + 1);
-    sheet.text(name, { x: x + userWidth / 2, y: y + 33, align: 'center', maxWidth: userWidth, size: 12, bold: true });
+    sheet.text(name, { x: x + userWidth / 2, y: y + 33, align: 'center', maxWidth: userWidth, ...LABEL });
   });
   const rows: readonly (GrantReport | undefined)[] = grants.length > 0 ? grants : [undefined];
   rows.forEach((grant, at) => {

@@ -11,9 +11,10 @@ import {
 } from 'lucide-react';
 import type { RequestReport, RequestStage } from '../../../protocol/index.ts';
 import { translate } from '../../i18n/index.ts';
+import { squareAt } from '../../kit/look/geometry.ts';
 import type { Tone } from '../../ui/index.ts';
 import type { Font, Paint, Point, Rect, Thing } from '../drawing/model.ts';
-import { ARROW, badgeWidth, down, drawBadge, drawComponent, IDLE } from '../drawing/parts.ts';
+import { ARROW, badgeWidth, down, drawBadge, drawComponent, drawSign, IDLE, LABEL, NOTE } from '../drawing/parts.ts';
 import type { Sheet } from '../drawing/sheet.ts';
 import { hasFailed, isRead, STAGES, stageState, type LatestRequest, type StageState } from './request.ts';
 
@@ -74,7 +75,7 @@ export function outcomeOf({ report, isReceived, server }: LatestRequest): readon
 /** Draws a stage as a checkpoint: its icon in a ring, with a check mark or a cross once it has decided. */
 function drawGate(sheet: Sheet, stage: RequestStage, state: StageState, { x, y }: Point, size: number): void {
   const tone = state === 'passed' ? 'ok' : state === 'refused' ? 'bad' : undefined;
-  const ring = { x: x - size / 2, y: y - size / 2, width: size, height: size };
+  const ring = squareAt({ x, y }, size);
   sheet.shape('pill', ring, { fill: 'card' });
   sheet.shape(
     'pill',
@@ -85,16 +86,12 @@ function drawGate(sheet: Sheet, stage: RequestStage, state: StageState, { x, y }
   const icon = isLarge || !tone ? ICONS[stage] : tone === 'ok' ? Check : X;
   sheet.icon(icon, { x: x - size * 0.28, y: y - size * 0.28 }, size * 0.56, INKS[state] ?? 'ink-soft');
   if (!tone || !isLarge) return;
-  const corner = { x: x + size / 2 - 11, y: y + size / 2 - 14 };
-  sheet.shape('pill', { ...corner, width: 16, height: 16 }, { fill: tone });
-  sheet.icon(tone === 'ok' ? Check : X, { x: corner.x + 2, y: corner.y + 2 }, 12, 'card');
+  drawSign(sheet, tone === 'ok' ? Check : X, { x: x + size / 2 - 3, y: y + size / 2 - 6 }, 16, { fill: tone });
 }
 
 /** A gate already shows that it was passed, so only a refusal's words stand out. */
 const resultLook = (state: StageState): Font & { readonly paint: Paint } =>
-  state === 'refused'
-    ? { size: 12, bold: true, paint: 'bad' }
-    : { size: 12, paint: state === 'passed' ? 'ink' : 'ink-soft' };
+  state === 'refused' ? { ...LABEL, paint: 'bad' } : { size: 12, paint: state === 'passed' ? 'ink' : 'ink-soft' };
 
 function explained(sheet: Sheet, report: RequestReport | undefined, stage: RequestStage, box: Rect, draw: () => void) {
   const t = translate('controlPlaneView');
@@ -113,7 +110,7 @@ function drawTrack(sheet: Sheet, report: RequestReport | undefined, points: read
   const stop = STAGES.findIndex((stage) => !['passed', 'skipped'].includes(stageState(report, stage)));
   const reached = !report ? 0 : stop < 0 ? points.length : stop + 2;
   sheet.line(points.slice(Math.max(0, reached - 1)), { stroke: 'edge-strong', dashed: true });
-  sheet.line(points.slice(0, reached), { stroke: 'accent', strokeWidth: 2, arrow: stop < 0 });
+  sheet.line(points.slice(0, reached), { ...ARROW, arrow: stop < 0 });
   return stop;
 }
 
@@ -135,7 +132,7 @@ function drawAcross(sheet: Sheet, report: RequestReport | undefined, area: Rect,
         bold: true,
         size: width < 160 ? 12 : 13,
       });
-      if (hasQuestions) sheet.text(t(`question.${stage}`), { ...text, y: area.y + 17, size: 12, paint: 'ink-soft' });
+      if (hasQuestions) sheet.text(t(`question.${stage}`), { ...text, y: area.y + 17, ...NOTE });
       drawGate(sheet, stage, state, centers[at]!, 36);
       sheet.text(resultOf(report, stage), { ...text, y: y + 21, ...resultLook(state) });
     });
@@ -222,7 +219,7 @@ export function drawStorageLink(sheet: Sheet, { report }: LatestRequest, from: P
   if (report?.code === undefined || (report.code >= 500 && !report.refusedAt)) return;
   const what = isUsed ? (isRead(report) ? 'read' : 'write') : hasFailed(report) ? 'nothing' : 'dryRun';
   const at = { x: from.x + 10, y: from.y + (length - 18) / 2 };
-  sheet.text(t(`outcome.${what}`), { ...at, size: 12, bold: true, paint: isUsed ? 'accent' : 'ink-soft' });
+  sheet.text(t(`outcome.${what}`), { ...at, ...LABEL, paint: isUsed ? 'accent' : 'ink-soft' });
   sheet.say(`etcd: ${t(`outcome.${what}`)}`);
 }
 

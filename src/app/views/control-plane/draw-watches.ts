@@ -2,11 +2,12 @@ import { ArrowUpDown } from 'lucide-react';
 import type { MessageRecord } from '../../../protocol/index.ts';
 import { SECOND_US } from '../../../protocol/time.ts';
 import { translate } from '../../i18n/index.ts';
-import { rightOf } from '../../kit/look/geometry.ts';
+import { gridCell, rightOf, squareAt } from '../../kit/look/geometry.ts';
 import type { Rect } from '../drawing/model.ts';
-import { across, ARROW, drawComponent, NOTE } from '../drawing/parts.ts';
+import { across, ARROW, drawComponent, LABEL, NOTE } from '../drawing/parts.ts';
 import type { Sheet } from '../drawing/sheet.ts';
 import type { Snapshot } from '../drawing/snapshot.ts';
+import { keepFirst } from '../drawing/values.ts';
 import type { Version } from './revisions.ts';
 import { componentOf, isWatchEvent, notificationsOf, watchersOf, type Watcher } from './watches.ts';
 
@@ -44,22 +45,13 @@ export function drawWatchers(
     events: sent?.filter(({ to }) => componentOf(to) === one.component) ?? [],
   }));
   const room = Math.max(2, Math.floor((box.height - 14) / PITCH));
-  const fitting = new Set(
-    [...all.filter(({ events }) => events.length > 0), ...all]
-      .filter((one, at, list) => list.indexOf(one) === at)
-      .slice(0, room),
-  );
-  sheet.omit('details', all.length - fitting.size);
+  const shown = keepFirst(all, room, ({ events }) => Number(events.length === 0));
+  sheet.omit('details', all.length - shown.length);
   const title = t(all.length === 0 ? 'watch.none' : 'watch.title');
-  sheet.text(title, { x: box.x + 2, y: box.y, size: 12, bold: true, paint: 'ink-soft', maxWidth: box.width - 16 });
+  sheet.text(title, { x: box.x + 2, y: box.y, ...LABEL, paint: 'ink-soft', maxWidth: box.width - 16 });
   const wireX = box.x + box.width - 6;
-  const shown = all.filter((one) => fitting.has(one));
-  const cards = shown.map((_, at) => ({
-    x: box.x,
-    y: box.y + 18 + at * PITCH,
-    width: box.width - 20,
-    height: PITCH - 4,
-  }));
+  const first = { x: box.x, y: box.y + 18, width: box.width - 20, height: PITCH - 4 };
+  const cards = shown.map((_, at) => gridCell(first, 1, 4, at));
   for (const isNotified of [false, true])
     cards.forEach(({ x, y, width }, at) => {
       if (shown[at]!.events.length > 0 !== isNotified) return;
@@ -148,23 +140,12 @@ function drawLane(sheet: Sheet, lane: Lane, box: Rect, axis: Rect, xOf: (us: num
   sheet.thing({ ...box, name: lane.name, description: `${lane.note}. ${lane.total}` }, () => {
     drawComponent(sheet, lane.name.split(' ')[0]!, box, { label: lane.name, detail: '' });
     if (!isStacked) sheet.text(lane.note, { x: box.x + 8, y: box.y + 22, maxWidth: axis.x - box.x - 14, ...NOTE });
-    sheet.text(lane.total, {
-      x: rightOf(box) - 8,
-      y: isStacked ? box.y + 5 : y - 8,
-      align: 'end',
-      size: 12,
-      bold: true,
-    });
+    sheet.text(lane.total, { x: rightOf(box) - 8, y: isStacked ? box.y + 5 : y - 8, align: 'end', ...LABEL });
     sheet.line(across(y, axis.x, rightOf(axis)), { stroke: 'edge', isGuide: true });
     if (lane.open) sheet.line(across(y, ...lane.open.map(xOf)), { stroke: 'accent-edge', strokeWidth: 6 });
     for (const x of new Set(lane.times.map((us) => Math.round(xOf(us) / 3) * 3)))
       if (lane.isPolling) sheet.icon(ArrowUpDown, { x: x - 7, y: y - 7 }, 14, 'ink');
-      else
-        sheet.shape(
-          'pill',
-          { x: x - 5, y: y - 5, width: 10, height: 10 },
-          { fill: 'accent', stroke: 'card', strokeWidth: 1 },
-        );
+      else sheet.shape('pill', squareAt({ x, y }, 10), { fill: 'accent', stroke: 'card', strokeWidth: 1 });
   });
   sheet.say(`${lane.name}: ${lane.note}. ${lane.total}`);
 }

@@ -2,8 +2,8 @@ import { podStatusOf } from '../../../read-cluster/pod-status.ts';
 import { translate } from '../../i18n/index.ts';
 import { clamp, rightOf } from '../../kit/look/geometry.ts';
 import type { Figure, Level, Rect } from '../drawing/model.ts';
-import { across, ARROW, CARD, down, drawBadge, drawPod, NOTE } from '../drawing/parts.ts';
-import { Sheet } from '../drawing/sheet.ts';
+import { across, ARROW, CARD, down, drawBadge, drawPod, LABEL, NOTE } from '../drawing/parts.ts';
+import { onSheet, type Sheet } from '../drawing/sheet.ts';
 import type { Snapshot } from '../drawing/snapshot.ts';
 import { drawKeyHistory, KEY_HISTORY_HEIGHT } from './draw-key-history.ts';
 import { drawEtcd, drawKeys, drawValue, KEY_ROW, KEYS_BOTTOM, KEYS_TOP, type Keys } from './draw-keys.ts';
@@ -68,15 +68,7 @@ function keysOf({ snapshot, request: { report }, options }: Facts, count: number
 }
 
 function levelOf(isNarrow: boolean, least: number, most: number, draw: (sheet: Sheet, count: number) => void): Level {
-  return {
-    minWidth: isNarrow ? 0 : WIDE,
-    counts: { least, most },
-    draw(room, count) {
-      const sheet = new Sheet(room);
-      draw(sheet, count);
-      return sheet.finish();
-    },
-  };
+  return { minWidth: isNarrow ? 0 : WIDE, counts: { least, most }, draw: onSheet(draw) };
 }
 
 function drawPort(sheet: Sheet, x: number, y: number): void {
@@ -246,7 +238,7 @@ function drawOutcome(sheet: Sheet, { snapshot, request }: Facts): number {
   // A command from before the last fault says nothing about the cluster now.
   if (!request.line || request.atUs !== snapshot.marks.lastAct(snapshot.atUs)?.atUs) return 0;
   const [outcome, tone] = outcomeOf(request);
-  const bottom = drawCommand(sheet, request, sheet.widthOf(outcome, { size: 12, bold: true }) + 36);
+  const bottom = drawCommand(sheet, request, sheet.widthOf(outcome, LABEL) + 36);
   drawBadge(sheet, outcome, tone, { x: sheet.room.width - 4, y: 3, align: 'end' });
   sheet.say(outcome);
   return bottom + 6;

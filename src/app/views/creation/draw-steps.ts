@@ -1,11 +1,11 @@
 // The numbered arrows.
 import { translate } from '../../i18n/index.ts';
-import { bottomOf, centerOf, rightOf } from '../../kit/look/geometry.ts';
+import { bottomOf, centerOf, rightOf, squareAt } from '../../kit/look/geometry.ts';
 import { isServer } from '../../kit/steps/travelers.ts';
 import { componentOf } from '../../state/activities/story-steps.ts';
 import { lineHeight } from '../drawing/measure.ts';
 import type { Point, Rect } from '../drawing/model.ts';
-import { down } from '../drawing/parts.ts';
+import { down, LABEL } from '../drawing/parts.ts';
 import type { Sheet } from '../drawing/sheet.ts';
 import type { CreationFacts, CreationStep } from './facts.ts';
 import type { Plan, Shape } from './plan.ts';
@@ -18,8 +18,6 @@ interface Arrow {
   /** For an arrow into a node: where its number is, and which side of that its words are on. */
   readonly badge?: { readonly y: number; readonly side: 'left' | 'right' };
 }
-
-const LABEL = { size: 12, bold: true } as const;
 
 function arrowOf({ id, message }: CreationStep, plan: Plan, node: string): Arrow | undefined {
   const { server, scheduler, etcd, shape } = plan;
@@ -68,7 +66,7 @@ function drawStep(
   const isStacked = look.shape === 'tall' && from.y !== to.y && !at;
   const [paint, size] = [look.isLatest ? 'accent' : 'ink', isSmall ? 20 : 24] as const;
   const { x, y } = isStacked ? { x: from.x, y: Math.min(from.y, to.y) + 28 } : { ...along(0.4), ...at };
-  const badge = { x: x - size / 2, y: y - size / 2, width: size, height: size };
+  const badge = squareAt({ x, y }, size);
   const description = t(`step.${words}`, values);
   const lines = isSmall ? [] : sheet.wrap(t(`label.${words}`, values), room, LABEL);
   const [width, height] = [

@@ -3,14 +3,14 @@ import { isPoweredOff } from '../../../read-cluster/nodes.ts';
 import { podStatusOf } from '../../../read-cluster/pod-status.ts';
 import { nodeNameOf } from '../../../read-cluster/pods.ts';
 import { translate } from '../../i18n/index.ts';
-import { bottomOf } from '../../kit/look/geometry.ts';
+import { bottomOf, rightOf } from '../../kit/look/geometry.ts';
 import { shortPodName } from '../../../read-cluster/pod-names.ts';
 import { shorten } from '../../kit/names/short-names.ts';
 import type { World } from '../../state/index.ts';
 import { componentOf, machineOf } from '../../state/activities/story-steps.ts';
 import type { Figure, Level, Rect } from '../drawing/model.ts';
-import { down, drawComponent, drawNode, drawPod, NOTE } from '../drawing/parts.ts';
-import { Sheet } from '../drawing/sheet.ts';
+import { CODE, down, drawComponent, drawNode, drawPod, LABEL, NOTE } from '../drawing/parts.ts';
+import { onSheet, type Sheet } from '../drawing/sheet.ts';
 import type { Snapshot } from '../drawing/snapshot.ts';
 import { drawSteps } from './draw-steps.ts';
 import { creationFacts, type CreationFacts } from './facts.ts';
@@ -57,11 +57,11 @@ function drawKubectl(scene: Scene): void {
   } = scene;
   drawActor(scene, 'users/kubectl', kubectl);
   if (!facts.pod || facts.steps[0]?.message.from !== 'users/kubectl') return;
-  const [output, font] = [`pod/${facts.pod.object.metadata.name} created`, { size: 12, mono: true }] as const;
-  const width = Math.min(sheet.widthOf(output, font) + 12, etcd.x - kubectl.x - 8);
+  const output = `pod/${facts.pod.object.metadata.name} created`;
+  const width = Math.min(sheet.widthOf(output, CODE) + 12, etcd.x - kubectl.x - 8);
   const box = { x: kubectl.x, y: kubectl.y - 22, width, height: 18 };
   sheet.shape('box', box, { fill: 'well', radius: 5 });
-  sheet.text(output, { ...font, x: box.x + 6, y: box.y + 1, maxWidth: width - 10, paint: 'ink' });
+  sheet.text(output, { ...CODE, x: box.x + 6, y: box.y + 1, maxWidth: width - 10, paint: 'ink' });
   sheet.say(`kubectl: ${output}`);
 }
 
@@ -84,7 +84,7 @@ function drawRecord({ sheet, facts, plan: { shape } }: Scene, pod: ObjectRecord,
       x,
       y,
       bold: true,
-      maxWidth: box.x + box.width - x,
+      maxWidth: rightOf(box) - x,
       paint: before === now ? 'ink' : 'accent',
     });
     sheet.say(`etcd, ${title}, ${field}: ${now}`);
@@ -106,7 +106,7 @@ function drawClosedWatch({ sheet, plan }: Scene, { name, kubelet }: NodePlan): v
   const [x, top] = [kubelet.x + 12, bottomOf(plan.server)];
   const text = translate('creationView')('closedWatch');
   sheet.line(down(x, top, kubelet.y), { stroke: 'bad-fill', strokeWidth: 2, dashed: true });
-  sheet.text(text, { x: x - 6, y: top + 5, align: 'end', size: 12, bold: true, paint: 'bad' });
+  sheet.text(text, { x: x - 6, y: top + 5, align: 'end', ...LABEL, paint: 'bad' });
   sheet.say(`kubelet (${name}): ${text}`);
 }
 
@@ -147,8 +147,8 @@ export function creationFigure(snapshot: Snapshot): Figure | undefined {
     actors.find((id) => componentOf(id) === component) ?? `${first}/${component}`;
   const level = (shape: Shape, minWidth: number): Level => ({
     minWidth,
-    draw(room) {
-      const [sheet, plan] = [new Sheet(room), planOf(room, nodes, shape)];
+    draw: onSheet((sheet) => {
+      const plan = planOf(sheet.room, nodes, shape);
       const scene = { sheet, snapshot, world, facts, plan };
       drawKubectl(scene);
       drawActor(scene, idOf('kube-controller-manager'), plan.controllers);
@@ -159,11 +159,10 @@ export function creationFigure(snapshot: Snapshot): Figure | undefined {
       drawSteps(sheet, facts, plan);
       if (facts.pod && facts.steps.length === 0) {
         const note = translate('creationView')('forgotten');
-        sheet.text(note, { x: room.width / 2, y: plan.server.y - 26, align: 'center', ...NOTE });
+        sheet.text(note, { x: sheet.room.width / 2, y: plan.server.y - 26, align: 'center', ...NOTE });
         sheet.say(note);
       }
-      return sheet.finish();
-    },
+    }),
   });
   return { subject: facts.key ?? '', levels: [level('wide', 660), level('tall', 500), level('small', 0)] };
 }

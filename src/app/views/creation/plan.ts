@@ -1,5 +1,5 @@
 // Where the components are: the API server's clients above its bar, and up to two nodes under it.
-import { bottomOf, clamp, splitColumns } from '../../kit/look/geometry.ts';
+import { bottomOf, clamp, equal, splitColumns, sum } from '../../kit/look/geometry.ts';
 import type { Rect, Room } from '../drawing/model.ts';
 import { HEADER_HEIGHT } from '../drawing/parts.ts';
 
@@ -62,11 +62,7 @@ function nodePlan(name: string, frame: Rect, shape: Shape): NodePlan {
 export function planOf(room: Room, nodes: readonly string[], shape: Shape): Plan {
   const { least, shares, gap } = SIZES[shape];
   const isSmall = shape === 'small';
-  const spare = clamp(
-    room.height - MARGIN - 2 - Object.values<number>(least).reduce((sum, one) => sum + one),
-    0,
-    isSmall ? 120 : 80,
-  );
+  const spare = clamp(room.height - MARGIN - 2 - sum(Object.values(least)), 0, isSmall ? 120 : 80);
   const across = { x: MARGIN, width: room.width - 2 * MARGIN };
   const row = { ...across, y: MARGIN, height: least.cards + spare * 0.2 };
   const columns = splitColumns(row, shares, gap);
@@ -74,11 +70,7 @@ export function planOf(room: Room, nodes: readonly string[], shape: Shape): Plan
   const [kubectl, controllers, scheduler] = columns.map((column) => ({ ...column, y: bottomOf(row) - height, height }));
   const server = { ...across, y: bottomOf(row) + least.above + spare * 0.3, height: least.bar };
   const band = { ...across, y: bottomOf(server) + least.below + spare * 0.25, height: least.node + spare * 0.2 };
-  const frames = splitColumns(
-    band,
-    nodes.map(() => 1),
-    shape === 'wide' ? 16 : 6,
-  );
+  const frames = splitColumns(band, equal(nodes.length), shape === 'wide' ? 16 : 6);
   return {
     shape,
     kubectl: kubectl!,

@@ -4,7 +4,7 @@ import { formatNumber, translate } from '../../i18n/index.ts';
 import { workloadLabel } from '../../../read-cluster/pod-names.ts';
 import type { World } from '../../state/index.ts';
 import type { Drawing, Figure, LineStyle, Rect, Room } from '../drawing/model.ts';
-import { drawPod } from '../drawing/parts.ts';
+import { across, down, drawPod } from '../drawing/parts.ts';
 import { Sheet } from '../drawing/sheet.ts';
 import { drawServers, leastServersHeight } from './draw-servers.ts';
 import { drawTries, paintOf, wireY } from './draw-tries.ts';
@@ -77,11 +77,7 @@ function drawWide(world: World, facts: DnsFacts, room: Room, count: number): Dra
   const rows = rowsOf(tries, { x: left, y: middle - (tries * pitch) / 2, width: right - left - 4, height: pitch });
   for (const [at, row] of rows.entries()) {
     const [one, y] = [lookup.tries[at]!, wireY(row)];
-    const points = [
-      { x: 93, y: middle },
-      { x: left, y },
-      { x: right, y },
-    ];
+    const points = [{ x: 93, y: middle }, ...across(y, left, right)];
     sheet.line(points, { ...wireOf(one, asker), curve: 'x', arrow: one.code !== undefined });
   }
   drawAsker(sheet, world, asker, { x: 1, y: middle - 26, width: 92, height: 52 });
@@ -111,12 +107,7 @@ function drawNarrow(world: World, facts: DnsFacts, room: Room, count: number): D
   const order = [...rows.keys()].sort((a, b) => Number(!lookup.tries[b]!.code) - Number(!lookup.tries[a]!.code));
   for (const at of order) {
     const y = wireY(rows[at]!);
-    const points = [
-      { x: 10, y: 45 },
-      { x: 10, y },
-      { x: right, y },
-      { x: right, y: bottom },
-    ];
+    const points = [...down(10, 45, y), ...down(right, y, bottom)];
     sheet.line(points, { ...wireOf(lookup.tries[at]!, asker), arrow: true });
   }
   drawAsker(sheet, world, asker, { x: 1, y: 1, width: 80, height: 44 });

@@ -1,10 +1,10 @@
 // The upper part of the view: the two sources of values, the template lines and the rendered lines.
 import { translate } from '../../i18n/index.ts';
 import type { Point, Rect } from '../drawing/model.ts';
-import { CARD } from '../drawing/parts.ts';
+import { CARD, CODE, down, LABEL, NOTE } from '../drawing/parts.ts';
 import type { Sheet } from '../drawing/sheet.ts';
 import type { HelmFacts } from './facts.ts';
-import { CODE, drawPieces, joined, LOOKS, NOTE, piecesWidth } from './pieces.ts';
+import { drawPieces, joined, LOOKS, piecesWidth } from './pieces.ts';
 import type { Piece, Source, TracedLine, TracedValue } from './values.ts';
 
 export interface Spacing {
@@ -111,7 +111,7 @@ function drawRow(
   maxWidth: number,
 ): void {
   if (note === undefined) return drawPieces(sheet, pieces, at, maxWidth);
-  const font = isWarning ? ({ size: 12, bold: true, paint: 'wait' } as const) : NOTE;
+  const font = isWarning ? ({ ...LABEL, paint: 'wait' } as const) : NOTE;
   const beside = maxWidth - sheet.widthOf(note, font) - 6;
   const hasNote = isWarning || pieces.length === 0 || piecesWidth(sheet, pieces) <= beside;
   const look = { ...CODE, ...NOTE, struck: isStruck };
@@ -158,8 +158,7 @@ export function drawChain(
   for (const source of ['defaults', 'values'] as const) {
     const [box, { rows }] = [boxes[source], cards[source]];
     const x = source === 'values' ? box.x + 16 : box.width / 2;
-    const down = [box.height, template.y].map((y) => ({ x, y }));
-    if (!spacing.isWide && rows.some(({ feeds }) => feeds)) sheet.line(down, wire(source));
+    if (!spacing.isWide && rows.some(({ feeds }) => feeds)) sheet.line(down(x, box.height, template.y), wire(source));
     for (const [at, { feeds }] of rows.entries())
       if (spacing.isWide && feeds)
         sheet.line([end(box, at), start(template, lines.indexOf(feeds))], { ...wire(source), curve: 'x' });

@@ -2,11 +2,11 @@ import type { ObjectRecord } from '../../../protocol/index.ts';
 import { podStatusOf } from '../../../read-cluster/pod-status.ts';
 import { translate } from '../../i18n/index.ts';
 import { workloadLabel } from '../../../read-cluster/pod-names.ts';
+import { gridCell } from '../../kit/look/geometry.ts';
 import type { Rect } from '../drawing/model.ts';
-import { BADGE_HEIGHT, drawPod } from '../drawing/parts.ts';
+import { BADGE_HEIGHT, CODE, drawPod, LABEL } from '../drawing/parts.ts';
 import type { Sheet } from '../drawing/sheet.ts';
 import type { HelmFacts } from './facts.ts';
-import { CODE, NOTE } from './pieces.ts';
 import { listAt, textAt } from './releases.ts';
 
 const GAP = 5;
@@ -50,13 +50,12 @@ export function drawPods(sheet: Sheet, facts: HelmFacts, area: Rect, showsAll: b
   const shown = [...pods, ...removed].slice(0, showsAll ? Math.max(slots, pods.length) : slots);
   sheet.omit('pods', pods.length - shown.length);
   const height = isRow ? area.height : (area.height - top - GAP) / 2;
-  const step = Math.min(120, span / columns);
+  const first = { x: area.x + left, y: area.y + top, width: Math.min(120, span / columns) - GAP, height };
   // The traces get the second row to themselves if it's free.
   const skipped = isRow ? 0 : Math.max(0, columns - pods.length);
   for (const [index, pod] of shown.entries()) {
     const at = index + (index < pods.length ? 0 : skipped);
-    const [x, y] = [area.x + left + (at % columns) * step, area.y + top + Math.floor(at / columns) * (height + GAP)];
-    drawReleasePod(sheet, facts, pod, { x, y, width: step - GAP, height });
+    drawReleasePod(sheet, facts, pod, gridCell(first, columns, GAP, at));
   }
   return area.y + Math.max(area.height, top + Math.ceil(shown.length / columns) * (height + GAP) - GAP);
 }
@@ -67,7 +66,7 @@ export function drawDrift(sheet: Sheet, { drift }: HelmFacts, top: number, shows
   const shown = showsAll ? drift : drift.slice(0, 1);
   sheet.omit('details', drift.length - shown.length);
   for (const [at, one] of shown.entries()) {
-    const [text, font] = [t('drift', one), { ...NOTE, bold: true, paint: 'wait' } as const];
+    const [text, font] = [t('drift', one), { ...LABEL, paint: 'wait' } as const];
     const width = Math.min(sheet.room.width, sheet.widthOf(text, font) + 16);
     const box = { x: sheet.room.width - width, y: top + 3 + at * (BADGE_HEIGHT + 3), width, height: BADGE_HEIGHT };
     sheet.say(text);

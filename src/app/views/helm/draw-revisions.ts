@@ -1,10 +1,10 @@
 import { Check, Clock, Undo2, X } from 'lucide-react';
 import { translate } from '../../i18n/index.ts';
 import type { Rect } from '../drawing/model.ts';
-import { CARD } from '../drawing/parts.ts';
+import { CARD, LABEL, NOTE } from '../drawing/parts.ts';
 import type { Sheet } from '../drawing/sheet.ts';
 import type { HelmFacts } from './facts.ts';
-import { drawPieces, NOTE } from './pieces.ts';
+import { drawPieces } from './pieces.ts';
 import type { Revision } from './releases.ts';
 
 export type SelectRevision = (number: number) => void;
@@ -34,10 +34,9 @@ function drawFace(sheet: Sheet, facts: HelmFacts, revision: Revision, box: Rect)
     if (target) sheet.text(t('rollback', { number: target }), { ...NOTE, x, y: y + 75, maxWidth });
     return;
   }
-  const font = { size: 12, bold: true } as const;
   const left = maxWidth - (sign ? 13 : 0) - (target ? 16 + sheet.widthOf(target, NOTE) : 0);
-  const title = [t('revision', { number }), t('short', { number })].find((one) => sheet.widthOf(one, font) <= left);
-  const { width } = sheet.text(title ?? String(number), { ...font, x, y });
+  const title = [t('revision', { number }), t('short', { number })].find((one) => sheet.widthOf(one, LABEL) <= left);
+  const { width } = sheet.text(title ?? String(number), { ...LABEL, x, y });
   if (target) {
     sheet.icon(Undo2, { x: x + width + 3, y: y + 2 }, 12, 'ink-soft');
     sheet.text(target, { ...NOTE, x: x + width + 16, y });

@@ -1,12 +1,12 @@
 import { translate } from '../../i18n/index.ts';
-import type { Drawing, Figure, Level, Rect, Room } from '../drawing/model.ts';
-import { Sheet } from '../drawing/sheet.ts';
+import type { Figure, Level, Rect } from '../drawing/model.ts';
+import { across, CODE, NOTE } from '../drawing/parts.ts';
+import { onSheet, type Sheet } from '../drawing/sheet.ts';
 import type { Snapshot } from '../drawing/snapshot.ts';
 import { drawChain, type Spacing } from './draw-chain.ts';
 import { drawDrift, drawPods } from './draw-pods.ts';
 import { drawRevisions, FULL_HEIGHT, type SelectRevision } from './draw-revisions.ts';
 import { chartFacts, releaseFacts, subjectRelease, type HelmFacts } from './facts.ts';
-import { CODE, NOTE } from './pieces.ts';
 import type { LocalChart } from './releases.ts';
 
 export interface HelmOptions {
@@ -52,36 +52,32 @@ function drawNotInstalled(sheet: Sheet, command: string, box: Rect): void {
 function drawElbow(sheet: Sheet, from: Rect, [x, y]: readonly [number, number], turn: number, dashed = false): void {
   const isAbove = x > from.x + 8 && x < from.x + from.width - 8;
   const start = { x: isAbove ? x : from.x + from.width / 2, y: from.y + from.height };
-  const corners = isAbove ? [] : [start.x, x].map((one) => ({ x: one, y: turn }));
+  const corners = isAbove ? [] : across(turn, start.x, x);
   sheet.line([start, ...corners, { x, y }], { stroke: 'ink-soft', arrow: true, dashed });
 }
 
-function drawRelease(facts: HelmFacts, layout: Layout, room: Room, count: number, select: SelectRevision): Drawing {
-  const sheet = new Sheet(room);
+function drawRelease(facts: HelmFacts, layout: Layout, sheet: Sheet, count: number, select: SelectRevision): void {
   const { gap, revisionHeight, podHeight, showsAll = false } = layout;
-  const { width } = room;
+  const { width } = sheet.room;
   if (!facts.install) sheet.say(translate('helmView')('release', { name: facts.name, namespace: facts.namespace }));
   const { manifest, bottom } = drawChain(sheet, facts, count, layout);
   const row = { x: 0, y: bottom + gap, width, height: revisionHeight };
   const pods = podHeight
     ? { ...row, y: row.y + (revisionHeight && revisionHeight + gap), height: podHeight }
     : { ...row, x: width * 0.53 + 24, width: width * 0.47 - 24 };
-  if (facts.install) {
-    drawNotInstalled(sheet, facts.install, { ...row, height: Math.max(38, pods.y + pods.height - row.y) });
-    return sheet.finish();
-  }
+  if (facts.install)
+    return drawNotInstalled(sheet, facts.install, { ...row, height: Math.max(38, pods.y + pods.height - row.y) });
   if (revisionHeight === 0) sheet.omit('details', facts.history.length);
   else {
     const boxes = drawRevisions(sheet, facts, podHeight ? row : { ...row, width: pods.x - 24 }, select);
     const [selected, last] = [boxes.get(facts.selected)!, boxes.get(facts.history.at(-1)!)!];
     const dashed = facts.history.at(-1)!.status !== 'deployed';
     drawElbow(sheet, manifest, [selected.x + selected.width / 2, row.y], bottom + gap / 3);
-    const across = [last.x + last.width, pods.x - 4].map((x) => ({ x, y: row.y + Math.min(38, row.height / 2) }));
+    const toPods = across(row.y + Math.min(38, row.height / 2), last.x + last.width, pods.x - 4);
     if (podHeight) drawElbow(sheet, last, [80, pods.y], row.y + row.height + gap / 3, dashed);
-    else sheet.line(across, { stroke: 'ink-soft', arrow: true, dashed });
+    else sheet.line(toPods, { stroke: 'ink-soft', arrow: true, dashed });
   }
   drawDrift(sheet, facts, drawPods(sheet, facts, pods, showsAll), showsAll);
-  return sheet.finish();
 }
 
 /** Undefined if there is neither a release nor a chart. */
@@ -93,7 +89,7 @@ export function helmFigure(snapshot: Snapshot, options: HelmOptions = {}): Figur
   const levels = LAYOUTS.map((layout): Level => ({
     minWidth: layout.minWidth,
     counts: { least: layout.showsAll ? 4 : 2, most: facts.values.length },
-    draw: (room, count) => drawRelease(facts, layout, room, count, select),
+    draw: onSheet((sheet, count) => drawRelease(facts, layout, sheet, count, select)),
   }));
   return { subject: `${facts.namespace}/${facts.name}`, levels };
 }

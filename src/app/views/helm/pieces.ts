@@ -1,9 +1,9 @@
+import { sum } from '../../kit/look/geometry.ts';
 import type { Paint, Point, Style } from '../drawing/model.ts';
+import { CODE } from '../drawing/parts.ts';
 import type { Sheet } from '../drawing/sheet.ts';
 import type { Piece, Source } from './values.ts';
 
-export const CODE = { size: 12, mono: true } as const;
-export const NOTE = { size: 12, paint: 'ink-soft' } as const;
 const CHIP_PADDING = 3;
 
 /** A default is outlined and the user's value is solid, so that they differ in more than color. */
@@ -13,8 +13,6 @@ export const LOOKS: Readonly<Record<Source, { readonly line: Paint; readonly tex
 };
 
 export const joined = (pieces: readonly Piece[]): string => pieces.map(({ text }) => text).join('');
-
-const sum = (numbers: readonly number[]): number => numbers.reduce((total, one) => total + one, 0);
 
 /** A space between two pieces takes less room than a letter. */
 const marginOf = ({ text, source }: Piece): number => (source ? 2 * CHIP_PADDING : text.endsWith(' ') ? 3 : 0);

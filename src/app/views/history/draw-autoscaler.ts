@@ -1,7 +1,8 @@
 import { conditionOf } from '../../../read-cluster/objects.ts';
 import { clockText, formatNumber, translate } from '../../i18n/index.ts';
+import { bottomOf, clamp, rightOf, squareAt } from '../../kit/look/geometry.ts';
 import type { Point, Rect } from '../drawing/model.ts';
-import { CARD } from '../drawing/parts.ts';
+import { CARD, LABEL } from '../drawing/parts.ts';
 import { secondsText, type Lane, type TimeChart } from '../drawing/time-chart.ts';
 import type { Autoscaler, Calculation } from './facts.ts';
 import { missingRequest } from './missing-request.ts';
@@ -100,7 +101,7 @@ function drawCallout(
 ): void {
   const { sheet } = chart;
   const action = `→ ${outcome}`;
-  const width = 16 + Math.max(sheet.widthOf(formula, { size: 12 }), sheet.widthOf(action, { size: 12, bold: true }));
+  const width = 16 + Math.max(sheet.widthOf(formula, { size: 12 }), sheet.widthOf(action, LABEL));
   const covers = ({ x, y }: Rect): boolean =>
     curve.some((point) => point.x > x - 8 && point.x < x + width + 8 && point.y < y + CALLOUT_HEIGHT + 6);
   // The nearest place along the top of the lane that leaves the curve in sight.
@@ -108,14 +109,11 @@ function drawCallout(
     .map((x) => ({ x, y: lane.y + 1, width, height: CALLOUT_HEIGHT }))
     .find((place) => place.x >= chart.left && !covers(place) && chart.claim(place));
   if (!box) return;
-  const end = {
-    x: Math.min(box.x + width, Math.max(box.x, dot.x)),
-    y: Math.min(box.y + CALLOUT_HEIGHT, Math.max(box.y + 8, dot.y)),
-  };
+  const end = { x: clamp(dot.x, box.x, rightOf(box)), y: clamp(dot.y, box.y + 8, bottomOf(box)) };
   chart.guide([dot, end], { stroke: 'ink-soft', strokeWidth: 1 });
   sheet.shape('box', box, CARD);
   sheet.text(formula, { x: box.x + 8, y: box.y + 3, size: 12 });
-  sheet.text(action, { x: box.x + 8, y: box.y + 19, size: 12, bold: true });
+  sheet.text(action, { x: box.x + 8, y: box.y + 19, ...LABEL });
 }
 
 /** Draws the use in the HPA's formula against the target, and the arithmetic of each change of the replica count. */
@@ -165,12 +163,11 @@ export function drawMetric(chart: TimeChart, autoscaler: Autoscaler, lane: Lane)
     for (const one of new Set([...firsts.slice(-2), ...changes.slice(-1), ...firsts]))
       drawCallout(chart, decisions.get(one)!, pointOf(one), curve, lane);
   for (const one of changes) {
-    const { x, y } = pointOf(one);
     const name = t('hpa.decision', { time: clockText(one.atUs) });
     const assumed =
       one.value === one.measured ? '' : `. ${t('hpa.assumed', { measured: amountText(one.measured, one) })}`;
     const description = decisions.get(one)!.join(' → ') + assumed;
-    const dot = { x: x - 6, y: y - 6, width: 12, height: 12 };
+    const dot = squareAt(pointOf(one), 12);
     sheet.thing({ ...dot, name, description }, () => sheet.shape('pill', dot, { fill: 'ink', stroke: 'card' }));
     sheet.say(`${name}: ${description}`);
   }

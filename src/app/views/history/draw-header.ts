@@ -2,8 +2,9 @@ import { Check, X, type LucideIcon } from 'lucide-react';
 import { conditionOf, isTrue, keyOf } from '../../../read-cluster/objects.ts';
 import { podStatusOf } from '../../../read-cluster/pod-status.ts';
 import { translate } from '../../i18n/index.ts';
+import { squareAt, sum } from '../../kit/look/geometry.ts';
 import type { Tone } from '../../ui/index.ts';
-import { badgeWidth, CARD, drawBadge } from '../drawing/parts.ts';
+import { badgeWidth, drawBadge, drawButton, drawSign } from '../drawing/parts.ts';
 import type { Sheet } from '../drawing/sheet.ts';
 import { arithmeticOf } from './draw-autoscaler.ts';
 import type { History } from './facts.ts';
@@ -58,12 +59,9 @@ function drawSlots(sheet: Sheet, { workload: { object } }: History, y: number): 
     if (x > 0 && x + textWidth + 18 * count > sheet.room.width) [x, y] = [0, y + 20];
     x += sheet.text(text, { x, y, maxWidth: sheet.room.width }).width + 6;
     for (let slot = 0; slot < count; slot++, x += 18) {
-      sheet.shape(
-        'pill',
-        { x, y, width: 16, height: 16 },
-        slot < filled ? { fill: paint } : { stroke: paint, dashed: true },
-      );
-      if (slot < filled) sheet.icon(paint === 'ok' ? Check : X, { x: x + 2, y: y + 2 }, 12, 'card');
+      const center = { x: x + 8, y: y + 8 };
+      if (slot < filled) drawSign(sheet, paint === 'ok' ? Check : X, center, 16, { fill: paint });
+      else sheet.shape('pill', squareAt(center, 16), { stroke: paint, dashed: true });
     }
     x += 20;
     sheet.say(text);
@@ -92,7 +90,7 @@ export function drawHeader(sheet: Sheet, facts: History, actions: readonly Actio
   const { workload } = facts;
   const { width } = sheet.room;
   const labelWidth = ({ label }: Action): number => (label ? Math.max(ROW, sheet.widthOf(label) + 16) : 0);
-  const buttonsWidth = actions.reduce((sum, action) => sum + labelWidth(action) + ROW, 0);
+  const buttonsWidth = sum(actions.map((action) => labelWidth(action) + ROW));
   // In a narrow room, the buttons get a row of their own.
   const top = width - buttonsWidth < MIN_TITLE_WIDTH ? ROW + 2 : 0;
   const end = top > 0 ? width : width - buttonsWidth - 4;
@@ -117,10 +115,7 @@ export function drawHeader(sheet: Sheet, facts: History, actions: readonly Actio
     if (label) sheet.text(label, { x: x + gap / 2 - 1, y: top + 3.5, align: 'center' });
     const box = { x: x + gap, y: top + 1, width: ROW - 2, height: ROW - 2 };
     x += gap + ROW;
-    sheet.thing({ ...box, ...action }, () => {
-      sheet.shape('box', box, { ...CARD, fill: action.isPressed ? 'accent-soft' : 'card', radius: 7 });
-      sheet.icon(icon, { x: box.x + 5, y: box.y + 5 }, 14);
-    });
+    drawButton(sheet, { ...box, ...action }, icon);
   });
   if (workload.resource === 'jobs') return drawSlots(sheet, facts, top + ROW + 2);
   const note = noteOf(facts);

@@ -10,8 +10,9 @@ import { shortNames } from '../../kit/names/short-names.ts';
 import type { World } from '../../state/index.ts';
 import type { Paint, Rect, Style } from '../drawing/model.ts';
 import type { Sheet } from '../drawing/sheet.ts';
-import { drawPod } from '../drawing/parts.ts';
+import { across, CODE, drawPod, LABEL } from '../drawing/parts.ts';
 import { secondsText, type Lane, type TimeChart } from '../drawing/time-chart.ts';
+import { keepFirst } from '../drawing/values.ts';
 import type { History } from './facts.ts';
 import type { Lifeline, Span, Stage } from './lifelines.ts';
 import { revisionText } from './replica-sets.ts';
@@ -22,13 +23,7 @@ const MAX_SPOKEN_SPANS = 8;
 export function rowsOf(lifelines: readonly Lifeline[] = [], count = Infinity): Lifeline[][] {
   const all = [...groupBy(lifelines, ({ key }) => key).values()];
   const rank = (row: Lifeline[]): number => (row.at(-1)!.isGone ? 0 : podStatusOf(row.at(-1)!.pod).ready ? 1 : 2);
-  const kept = new Set(
-    all
-      .toSorted((a, b) => rank(a) - rank(b))
-      .toReversed()
-      .slice(0, count),
-  );
-  return all.filter((row) => kept.has(row));
+  return keepFirst(all.toReversed(), count, (row) => -rank(row)).reverse();
 }
 
 export function styleOf(stage: Stage, color: Paint): Style {
@@ -117,12 +112,11 @@ const CAPTION = 15;
 
 /** Whether this is a wait without power whose name doesn't fit into its bar. */
 const needsCaption = (chart: TimeChart, span: Span, lane: Lane, [, name]: readonly string[]): boolean =>
-  span.stage === 'noPower' &&
-  (chart.boxOf(span, lane)?.width ?? Infinity) < chart.sheet.widthOf(name!, { size: 12, bold: true }) + 8;
+  span.stage === 'noPower' && (chart.boxOf(span, lane)?.width ?? Infinity) < chart.sheet.widthOf(name!, LABEL) + 8;
 
 /** Centers the text under its bar, or else aligns it with one of the bar's ends. */
 function drawCaption(chart: TimeChart, text: string, { x, y, width, height }: Rect): void {
-  const spare = width - chart.sheet.widthOf(text, { size: 12, bold: true });
+  const spare = width - chart.sheet.widthOf(text, LABEL);
   const crossesNow = x + width - spare / 2 > chart.x(chart.nowUs);
   (crossesNow ? [1] : [0.5, 1, 0]).some((share) =>
     chart.label(text, { x: x + spare * share, y: y + height + 1, bold: true, paint: 'ink-soft' }),
@@ -173,8 +167,7 @@ function staggered(sheet: Sheet, row: Rect, pitch: number, index: number): Rect 
   const [width, height] = [row.width / 2 - 1, Math.min(NAMED_ROW, 2 * pitch - 2)];
   const middle = row.y + row.height / 2;
   const x = index % 2 === 0 ? 0 : row.width - width;
-  const leader = [x + width, row.width + 8].map((at) => ({ x: at, y: middle }));
-  sheet.line(leader, { stroke: 'edge-strong', strokeWidth: 1 });
+  sheet.line(across(middle, x + width, row.width + 8), { stroke: 'edge-strong', strokeWidth: 1 });
   return { x, y: middle - height / 2, width, height };
 }
 
@@ -182,7 +175,7 @@ function drawBriefName(sheet: Sheet, name: string, { x, y, width, height }: Rect
   const inset = isFailing && width >= 60 ? 12 : 0;
   if (inset > 0) sheet.icon(X, { x: x + 5, y: y + height / 2 - 6 }, 12);
   const center = { x: x + (width + inset) / 2, y: y + height / 2 - 8.5 };
-  sheet.text(name, { ...center, align: 'center', size: 12, mono: true, maxWidth: width - inset });
+  sheet.text(name, { ...center, align: 'center', ...CODE, maxWidth: width - inset });
 }
 
 /** Draws each pod at the left, and its life on the time axis. */

@@ -5,6 +5,7 @@ import { clockText, formatNumber, translate } from '../../i18n/index.ts';
 import { sumOf } from '../../kit/traffic/request-outcomes.ts';
 import { answersByVersion } from '../../kit/traffic/version-shares.ts';
 import type { Paint, Point } from '../drawing/model.ts';
+import { down, LABEL } from '../drawing/parts.ts';
 import type { Lane, TimeChart } from '../drawing/time-chart.ts';
 import type { Users } from './facts.ts';
 
@@ -46,11 +47,7 @@ function drawBars(chart: TimeChart, users: Users, { y, height }: Lane, kind: 'ti
     const served = Math.max(0, height - (lost && lost + 1.5));
     const add = (paint: Paint, top: number, bottom: number): void => {
       if (!areas.has(paint)) areas.set(paint, []);
-      const corners = [y, top, top, bottom, bottom, y].map((at, index) => ({
-        x: index === 2 || index === 3 ? right : from,
-        y: at,
-      }));
-      areas.get(paint)!.push(...corners);
+      areas.get(paint)!.push(...down(from, y, top), ...down(right, top, bottom), ...down(from, bottom, y));
     };
     if (failed > 0) add('bad-fill', y, y + lost);
     let top = y + height - served;
@@ -73,12 +70,12 @@ export function drawUsers(chart: TimeChart, users: Users, y: number, kind: 'tint
   const description = tStage('traffic.description', { count: users.rate, failed: users.failedLastMinute });
   const box = { x: 0, y, width: chart.right, height: USERS_HEIGHT };
   sheet.thing({ ...box, name, description, target: { kind: 'actor', key: 'users/traffic' } }, () => {
-    const look = { size: 12, bold: true, paint: failed > 0 ? 'bad' : 'ok' } as const;
+    const look = { ...LABEL, paint: failed > 0 ? 'bad' : 'ok' } as const;
     const fits = (text: string, x: number): boolean => x + sheet.widthOf(text, look) + 6 <= chart.left;
     const title = fits(period, 0) ? period : t('load.since', { time });
     const x = fits(title, 34) && fits(outcome, 34) ? 34 : 0;
     if (x > 0) sheet.icon(UsersIcon, { x: 2, y: y + 5 }, 24, 'ink');
-    sheet.text(title, { x, y, size: 12, bold: true, maxWidth: chart.left - x - 2 });
+    sheet.text(title, { x, y, ...LABEL, maxWidth: chart.left - x - 2 });
     sheet.text(outcome, { x, y: y + 17, maxWidth: chart.left - x - 2, ...look });
     drawBars(chart, users, { y: y + 3, height: USERS_HEIGHT - 6 }, kind);
   });

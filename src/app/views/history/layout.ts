@@ -1,8 +1,9 @@
 import { keyOf } from '../../../read-cluster/objects.ts';
 import { translate } from '../../i18n/index.ts';
+import { clamp, sum } from '../../kit/look/geometry.ts';
 import type { World } from '../../state/index.ts';
 import type { Figure, Level } from '../drawing/model.ts';
-import { Sheet } from '../drawing/sheet.ts';
+import { onSheet, type Sheet } from '../drawing/sheet.ts';
 import { AXIS_HEIGHT, TimeChart, type Lane } from '../drawing/time-chart.ts';
 import { drawFold, FOLD_HEIGHT, podsToFold, type Fold } from './deleted-pods.ts';
 import { drawMetric, drawWindows, metricTitle } from './draw-autoscaler.ts';
@@ -138,9 +139,9 @@ function drawLanes(
   const foldRow = facts.folded.length > 0 ? FOLD_HEIGHT : 0;
   const podsHeight = (pitch: number): number => (hasPods ? TITLE + Math.max(TITLE, foldRow + rows.length * pitch) : 0);
   const usersHeight = facts.users ? USERS_HEIGHT : 0;
-  const needed = plans.reduce((sum, { least }) => sum + least + GAP + titleRow, y + podsHeight(row) + usersHeight);
-  const wanted = plans.reduce((sum, one) => sum + one.most - one.least, rows.length * (TALL_ROW - row));
-  const share = Math.max(0, Math.min(1, (room.height - needed) / Math.max(1, wanted)));
+  const needed = y + podsHeight(row) + usersHeight + sum(plans.map(({ least }) => least + GAP + titleRow));
+  const wanted = rows.length * (TALL_ROW - row) + sum(plans.map(({ least, most }) => most - least));
+  const share = clamp((room.height - needed) / Math.max(1, wanted), 0, 1);
   const lanes = plans.map((plan) => {
     const lane = { y: y + titleRow, height: plan.least + share * (plan.most - plan.least) };
     y = lane.y + lane.height + GAP;
@@ -188,12 +189,10 @@ export function historyFigure(
     const level = (charts: number, row: number, least = most): Level => ({
       minWidth: isNarrow ? 0 : 560,
       counts: { least, most },
-      draw(room, count) {
-        const sheet = new Sheet(room);
+      draw: onSheet((sheet, count) => {
         const top = drawReplicaSets(sheet, facts.replicaSets, drawHeader(sheet, facts, actions));
         drawLanes(sheet, world, facts, { isNarrow, charts, row, count, top });
-        return sheet.finish();
-      },
+      }),
     });
     const fewest = Number(needsChart);
     // Bars lose their text only if that brings many pods into sight.

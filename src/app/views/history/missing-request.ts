@@ -1,7 +1,7 @@
 // Why an HPA has nothing to chart: utilization is usage divided by a request that the pods don't have.
 import { conditionOf } from '../../../read-cluster/objects.ts';
 import { translate } from '../../i18n/index.ts';
-import { CARD } from '../drawing/parts.ts';
+import { across, CARD } from '../drawing/parts.ts';
 import type { Lane, TimeChart } from '../drawing/time-chart.ts';
 import type { Autoscaler } from './facts.ts';
 
@@ -27,10 +27,7 @@ export function drawFraction(chart: TimeChart, resource: string, lane: Lane): vo
   chart.claim(box);
   sheet.shape('box', box, CARD);
   sheet.text(usage, { ...font, x: x + 8 + bar / 2, y: middle - 17 - lift, align: 'center' });
-  sheet.line(
-    [x + 8, x + 8 + bar].map((end) => ({ x: end, y: middle })),
-    { stroke: 'ink', strokeWidth: 2 },
-  );
+  sheet.line(across(middle, x + 8, x + 8 + bar), { stroke: 'ink', strokeWidth: 2 });
   sheet.shape(
     'box',
     { x: x + 8, y: middle + 4, width: bar, height: 28 },

@@ -5,7 +5,7 @@ import { ownerKeyOf } from '../../../read-cluster/owners.ts';
 import { REVISION, revisionOf } from '../../../read-cluster/revisions.ts';
 import { translate } from '../../i18n/index.ts';
 import { suffixOf } from '../../../read-cluster/pod-names.ts';
-import { CARD } from '../drawing/parts.ts';
+import { CARD, NOTE } from '../drawing/parts.ts';
 import type { Sheet } from '../drawing/sheet.ts';
 import type { Snapshot } from '../drawing/snapshot.ts';
 
@@ -57,7 +57,7 @@ function drawSet(sheet: Sheet, set: ObjectRecord, x: number, y: number, width: n
     sheet.text(revision, { ...text, y: y + 19, bold: true });
     const free = text.maxWidth - sheet.text(image, { ...text, y: y + 35 }).width - 7;
     if (sheet.widthOf(pods, { size: 12 }) <= free)
-      sheet.text(pods, { x: x + width - 6, y: y + 35, align: 'end', size: 12, paint: 'ink-soft' });
+      sheet.text(pods, { x: x + width - 6, y: y + 35, align: 'end', ...NOTE });
   });
   sheet.say(`${name}: ${description}`);
 }

@@ -4,10 +4,11 @@ import { nameIn, objectsOf } from '../../../read-cluster/objects.ts';
 import { translate } from '../../i18n/index.ts';
 import { nameParts } from '../../../read-cluster/pod-names.ts';
 import type { World } from '../../state/index.ts';
-import type { Drawing, Figure, Level, Rect } from '../drawing/model.ts';
+import type { Figure, Level, Rect } from '../drawing/model.ts';
 import { drawPod } from '../drawing/parts.ts';
-import { Sheet } from '../drawing/sheet.ts';
+import { onSheet, type Sheet } from '../drawing/sheet.ts';
 import type { Snapshot } from '../drawing/snapshot.ts';
+import { objectTarget } from '../drawing/values.ts';
 import {
   allowedBy,
   blockedAt,
@@ -70,9 +71,7 @@ function drawGrid(
   columns.forEach((to, at) => {
     const box = { x: xOf(at), y: top, width, height: 26 };
     const name = labelOf(to);
-    sheet.thing({ ...box, name, target: { kind: 'object', key: to.service } }, () =>
-      drawServicePill(sheet, [name], box),
-    );
+    sheet.thing({ ...box, name, target: objectTarget(to.service) }, () => drawServicePill(sheet, [name], box));
   });
   let y = top + 26 + GAP;
   for (const client of clients) {
@@ -110,7 +109,7 @@ export function accessFigure(snapshot: Snapshot): Figure | undefined {
   const [clients, destinations] = [clientsOf(world), destinationsOf(world)];
   if (clients.length === 0 || destinations.length === 0) return undefined;
   const policies = objectsOf(world, 'networkpolicies').map((one) => tableOf(snapshot, one));
-  const draw = (sheet: Sheet, count: number, height: number, isComplete: boolean): Drawing => {
+  const draw = (sheet: Sheet, count: number, height: number, isComplete: boolean): void => {
     const maxWidth = sheet.room.width - 2 * MARGIN;
     const title = translate('networkView')(
       destinations[0]!.service.startsWith('pods/') ? 'access.podsTitle' : 'access.title',
@@ -131,11 +130,10 @@ export function accessFigure(snapshot: Snapshot): Figure | undefined {
         y,
         8,
       );
-    return sheet.finish();
   };
   const level = (least: number, height: number, isComplete: boolean): Level => ({
     counts: { least, most: clients.length },
-    draw: (room, count) => draw(new Sheet(room), count, height, isComplete),
+    draw: onSheet((sheet, count) => draw(sheet, count, height, isComplete)),
   });
   return { subject: POLICIES, levels: [level(Infinity, 40, true), level(Infinity, 40, false), level(1, 24, false)] };
 }

@@ -6,9 +6,10 @@ import { nameParts, shortPodName } from '../../../read-cluster/pod-names.ts';
 import type { Endpoint } from '../../../read-cluster/endpoints.ts';
 import type { World } from '../../state/index.ts';
 import type { Rect } from '../drawing/model.ts';
-import { drawPod } from '../drawing/parts.ts';
+import { down, drawPod } from '../drawing/parts.ts';
 import type { Sheet } from '../drawing/sheet.ts';
 import type { Snapshot } from '../drawing/snapshot.ts';
+import { keepFirst } from '../drawing/values.ts';
 import { drawTable, tableHeight, trimmed } from './draw-table.ts';
 import type { Row, Table } from './model.ts';
 import { Past } from './past.ts';
@@ -60,10 +61,7 @@ export function drawSlice(sheet: Sheet, slice: Table, limit: number, above: Rect
   const table = trimmed(slice, limit);
   const [x, from] = [above.x + above.width / 2, above.y + above.height];
   const box = { x: x - TABLE_WIDTH / 2, y: from + gap, width: TABLE_WIDTH, height: tableHeight(table) };
-  sheet.line(
-    [from, box.y].map((y) => ({ x, y })),
-    LINK,
-  );
+  sheet.line(down(x, from, box.y), LINK);
   drawTable(sheet, table, box);
   return box;
 }
@@ -79,7 +77,7 @@ interface PodsDetail {
 function drawCaptions(sheet: Sheet, captions: readonly Caption[], { x, y, width, height }: Rect): number {
   const hasBracket = width > POD_PITCH && captions.length > 0;
   const top = y + height + (hasBracket ? 12 : 3);
-  const bracket = [8, 4, 4, 8].map((up, at) => ({ x: at < 2 ? x : x + width, y: top - up }));
+  const bracket = [...down(x, top - 8, top - 4), ...down(x + width, top - 4, top - 8)];
   if (hasBracket) sheet.line(bracket);
   const center = { x: x + width / 2, align: 'center', maxWidth: width + 6 } as const;
   captions.forEach(({ text, isMismatch }, line) => {
@@ -98,13 +96,13 @@ export function drawEndpointPods(
   { limit, gap, captions }: PodsDetail,
 ): number {
   const listed = endpoints.filter(({ pod }) => world.object(pod));
-  const kept = new Set(listed.toSorted((a, b) => Number(a.ready) - Number(b.ready)).slice(0, limit));
-  const columns = Math.min(kept.size, Math.floor((sheet.room.width - MARGIN) / POD_PITCH));
+  const kept = keepFirst(listed, limit, ({ ready }) => Number(ready));
+  const columns = Math.min(kept.length, Math.floor((sheet.room.width - MARGIN) / POD_PITCH));
   const [center, from] = [above.x + above.width / 2, above.y + above.height];
-  const [first = [], ...others] = [...kept].map(({ pod }) => captions(world.object(pod)!));
+  const [first = [], ...others] = kept.map(({ pod }) => captions(world.object(pod)!));
   const isShared = others.every((lines) => JSON.stringify(lines) === JSON.stringify(first));
   let [y, bottom] = [from + gap, from];
-  for (const [at, { pod: key, ip, ready }] of listed.filter((one) => kept.has(one)).entries()) {
+  for (const [at, { pod: key, ip, ready }] of kept.entries()) {
     const pod = world.object(key)!;
     const offset = (at % columns) - (columns - 1) / 2;
     const [x, lines] = [center + offset * POD_PITCH, captions(pod)];
@@ -124,6 +122,6 @@ export function drawEndpointPods(
       sheet.say(isMismatch ? translate('networkView')('pod.mismatch', { name, text }) : `${name}: ${text}.`);
   }
   const width = columns * POD_PITCH - 8;
-  sheet.omit('pods', listed.length - kept.size);
+  sheet.omit('pods', listed.length - kept.length);
   return isShared && columns > 0 ? drawCaptions(sheet, first, { ...POD, x: center - width / 2, y, width }) : bottom;
 }

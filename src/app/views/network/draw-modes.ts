@@ -4,18 +4,18 @@ import { inspectionOf, proxyModes, type ProxyMode } from '../../../protocol/inde
 import { nameIn } from '../../../read-cluster/objects.ts';
 import { translate } from '../../i18n/index.ts';
 import { endpointsOf } from '../../../read-cluster/endpoints.ts';
+import { squareAt } from '../../kit/look/geometry.ts';
 import { versionOf } from '../../kit/look/workload-colors.ts';
 import type { World } from '../../state/index.ts';
 import type { Drawing, Figure, Level, Point, Rect } from '../drawing/model.ts';
-import { drawBadge, drawComponent } from '../drawing/parts.ts';
+import { across, ARROW, CODE, down, drawBadge, drawComponent, LABEL, NOTE, SMALL } from '../drawing/parts.ts';
 import { Sheet } from '../drawing/sheet.ts';
+import { keepFirst } from '../drawing/values.ts';
+import { CONTROL_LINE } from './draw-proxy.ts';
 import { MARGIN } from './place-path.ts';
 import { stretch } from './stretch.ts';
 
 const [GAP, ROW, EXAMPLE_RULES, EXAMPLE_PODS] = [8, 20, 3, 4];
-const SMALL = { size: 12 } as const;
-const CODE = { size: 12, mono: true } as const;
-const PACKET = { stroke: 'accent', strokeWidth: 2, arrow: true } as const;
 
 interface Example {
   readonly name: string;
@@ -63,15 +63,9 @@ function drawLookup(sheet: Sheet, mode: ProxyMode, { address, addresses }: Examp
     if (!isMatch && mode !== 'iptables') return;
     const icon = !isMatch ? X : mode === 'ipvs' ? Shuffle : Check;
     sheet.icon(icon, { x: row.x + 2, y: y + 2 }, 14, isMatch ? 'accent' : 'ink-soft');
-    sheet.line([entry, { x: entry.x, y: y + 9 }, { x: row.x, y: y + 9 }], PACKET);
+    sheet.line([entry, ...across(y + 9, entry.x, row.x)], ARROW);
   });
-  sheet.text(t(`modes.${mode}`), {
-    x: entry.x + 8,
-    y: kernel.y + 3,
-    maxWidth: text.maxWidth + 24,
-    bold: true,
-    ...SMALL,
-  });
+  sheet.text(t(`modes.${mode}`), { x: entry.x + 8, y: kernel.y + 3, maxWidth: text.maxWidth + 24, ...LABEL });
 }
 
 /** Draws a packet's way from the top of the box to the pods, and returns the bottom of the pods. */
@@ -90,36 +84,26 @@ function drawPath(
   sheet.text(t('modes.packet'), { x, y: y + 3, bold: true, paint: 'accent', ...SMALL });
   drawComponent(sheet, 'kube-proxy', proxy, { state: isRelayed ? 'subject' : 'running' });
   sheet.shape('box', kernel, { fill: 'well', stroke: 'edge-strong', radius: 8 });
-  sheet.line([{ ...entry, y: y + 20 }, entry], { ...PACKET, arrow: false });
+  sheet.line([{ ...entry, y: y + 20 }, entry], { ...ARROW, arrow: false });
   drawLookup(sheet, mode, example, kernel, entry);
-  const link = [y + 22, kernel.y].map((end) => ({ x: proxy.x + 82, y: end }));
-  sheet.line(
-    isRelayed ? link.toReversed() : link,
-    isRelayed ? PACKET : { stroke: 'ink-soft', dashed: true, arrow: true },
-  );
+  const link = down(proxy.x + 82, y + 22, kernel.y);
+  sheet.line(isRelayed ? link.toReversed() : link, isRelayed ? ARROW : CONTROL_LINE);
   const label = { x: proxy.x + 74, y: y + 14 + air / 2, align: 'end', maxWidth: width - 50, ...SMALL } as const;
   sheet.text(t(isRelayed ? 'modes.redirects' : 'modes.writes'), { ...label, paint: isRelayed ? 'accent' : 'ink-soft' });
   const top = floor + air;
   const left = x + (kernel.width - example.versions.length * 28) / 2;
   example.versions.forEach((version, at) => {
-    sheet.shape(
-      'box',
-      { x: left + at * 28, y: top, width: 24, height: 24 },
-      { fill: `workload:${version}`, radius: 6 },
-    );
-    sheet.icon(Box, { x: left + at * 28 + 5, y: top + 5 }, 14, 'on-color');
+    const center = { x: left + at * 28 + 12, y: top + 12 };
+    sheet.shape('box', squareAt(center, 24), { fill: `workload:${version}`, radius: 6 });
+    sheet.icon(Box, squareAt(center, 14), 14, 'on-color');
   });
   if (example.versions.length === 0) {
     sheet.text(t('rules.noEndpoints'), { x: left, y: top + 4, align: 'center', paint: 'bad', ...SMALL });
     return top + 24;
   }
   const [side, last] = [x + width - 6, left + example.versions.length * 28 - 4];
-  const around = [
-    { x: side, y: y + 22 },
-    { x: side, y: top + 12 },
-    { x: last, y: top + 12 },
-  ];
-  sheet.line(isRelayed ? around : [floor, top].map((end) => ({ x: last - 12, y: end })), PACKET);
+  const around = [{ x: side, y: y + 22 }, ...across(top + 12, side, last)];
+  sheet.line(isRelayed ? around : down(last - 12, floor, top), ARROW);
   return top + 24;
 }
 
@@ -142,8 +126,7 @@ function drawModes(
   const { name, running } = whole;
   const example = { ...whole, addresses: whole.addresses.slice(-rules) };
   const rank = (mode: ProxyMode): number => (running.has(mode) ? 0 : mode === 'userspace' ? 1 : 2);
-  const kept = proxyModes.toSorted((a, b) => rank(a) - rank(b)).slice(0, count);
-  const shown = proxyModes.filter((mode) => kept.includes(mode));
+  const shown = keepFirst(proxyModes, count, rank);
   const maxWidth = sheet.room.width - 2 * MARGIN;
   const width = (maxWidth + GAP) / columns - GAP;
   const title = t('modes.title', { name });
@@ -159,7 +142,7 @@ function drawModes(
     const corner = { x: x + width - 6, y: top + 6, align: 'end', maxWidth: width - heading.width - 16 } as const;
     if (running.has(mode)) drawBadge(sheet, t('modes.inUse'), 'ok', corner);
     const y = drawPath(sheet, mode, example, { x: x + 6, y: top + 32, width: width - 12 }, air) + 6;
-    const text = { x: x + 6, y, maxWidth: width - 12, paint: 'ink-soft', ...SMALL } as const;
+    const text = { x: x + 6, y, maxWidth: width - 12, ...NOTE } as const;
     const lines = Math.max(...proxyModes.map((one) => sheet.wrap(t(`rules.${one}`), text.maxWidth, SMALL).length));
     const box = { x, y: top, width, height: y + (hasWords ? lines * 16 + 6 : 0) - top };
     if (hasWords) sheet.paragraph(explanation, text);
@@ -167,7 +150,7 @@ function drawModes(
     sheet.say(running.has(mode) ? `${t('modes.inUse')}: ${explanation}` : explanation);
     bottom = top + box.height + GAP;
   });
-  if (hasWords) sheet.paragraph(t('modes.note'), { x: MARGIN, y: bottom, maxWidth, paint: 'ink-soft', ...SMALL });
+  if (hasWords) sheet.paragraph(t('modes.note'), { x: MARGIN, y: bottom, maxWidth, ...NOTE });
   else sheet.omit('details', proxyModes.length + 1);
   sheet.omit('rules', whole.addresses.length - rules);
   sheet.say(t('modes.note'));

@@ -1,7 +1,7 @@
 // The kube-proxy process on a node, above the rules that it writes into the kernel.
 import { translate } from '../../i18n/index.ts';
 import type { Point, Rect } from '../drawing/model.ts';
-import { drawComponent } from '../drawing/parts.ts';
+import { drawComponent, NOTE } from '../drawing/parts.ts';
 import type { Sheet } from '../drawing/sheet.ts';
 import type { Snapshot } from '../drawing/snapshot.ts';
 
@@ -32,5 +32,5 @@ export function drawProxy(sheet: Sheet, node: string, problem: string | undefine
   );
   if (problem) return;
   sheet.line([from, { ...from, y: rules.y }], CONTROL_LINE);
-  sheet.text(description, { x: from.x + 7, y: from.y + 2, size: 12, paint: 'ink-soft' });
+  sheet.text(description, { x: from.x + 7, y: from.y + 2, ...NOTE });
 }

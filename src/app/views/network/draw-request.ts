@@ -1,8 +1,10 @@
 import { translate } from '../../i18n/index.ts';
+import { inset, sum } from '../../kit/look/geometry.ts';
 import type { World } from '../../state/index.ts';
 import type { Figure, Level, LineStyle, Point, Rect } from '../drawing/model.ts';
+import { down } from '../drawing/parts.ts';
 import { Sheet } from '../drawing/sheet.ts';
-import { drawMark, drawMetPod, drawNodeFrame, drawStation, inset, leftOf, rightOf } from './draw-station.ts';
+import { drawMark, drawMetPod, drawNodeFrame, drawStation, leftOf, rightOf } from './draw-station.ts';
 import { drawNumber, drawSteps, drawSummary, drawTitle, keySteps, type Stepper, type StepsLook } from './draw-steps.ts';
 import { drawTable, tableHeight, tableWidth, trimmed } from './draw-table.ts';
 import type { Journey, Peer, Station, Table } from './model.ts';
@@ -57,14 +59,7 @@ function drawPath(sheet: Sheet, journey: Journey, { boxes, rows }: Placement, re
     const [from, to] = [rightOf(boxes.get(stations[at]!)!), leftOf(boxes.get(station)!)];
     const row = rows.find((one) => one.stations.at(-1) === stations[at]);
     const [right, left] = [sheet.room.width - MARGIN - 4, MARGIN];
-    const around = row
-      ? [
-          { x: right, y: from.y },
-          { x: right, y: row.bottom },
-          { x: left, y: row.bottom },
-          { x: left, y: to.y },
-        ]
-      : [];
+    const around = row ? [...down(right, from.y, row.bottom), ...down(left, row.bottom, to.y)] : [];
     sheet.line([from, ...around, to], legStyle(journey, at, reached));
   });
 }
@@ -153,7 +148,7 @@ function keyTable({ journey, stepper }: Scene): { readonly table: Table; readonl
 
 /** The tables, the peers, and one for the nodes and addresses. */
 const detailsIn = ({ journey, peers }: Scene): number =>
-  journey.stations.reduce((sum, { tables, rules }) => sum + tables.length + (rules ? 1 : 0), peers.length + 1);
+  sum(journey.stations.map(({ tables, rules }) => tables.length + (rules ? 1 : 0))) + peers.length + 1;
 
 const drawIcons: DrawBody = (sheet, scene, top, air) => {
   sheet.omit('details', detailsIn(scene));
@@ -170,10 +165,7 @@ const drawIconsAndTable: DrawBody = (sheet, scene, top, air) => {
   const center = (room * (journey.stations.indexOf(key.station) + 0.5)) / journey.stations.length;
   const x = MARGIN + Math.max(0, Math.min(room - width, center - width / 2));
   const box = { x, y: bottom + 8 + air / 4, width, height: tableHeight(key.table) };
-  sheet.line(
-    [bottom - 2, box.y].map((y) => ({ x: MARGIN + center, y })),
-    { stroke: 'ink-soft', dashed: true },
-  );
+  sheet.line(down(MARGIN + center, bottom - 2, box.y), { stroke: 'ink-soft', dashed: true });
   drawTable(sheet, key.table, box);
   sheet.omit('details', detailsIn(scene) - 1);
   return box.y + box.height + 6 + air / 2;

@@ -4,9 +4,10 @@ import type { ObjectRecord } from '../../../protocol/index.ts';
 import { nameIn } from '../../../read-cluster/objects.ts';
 import { translate } from '../../i18n/index.ts';
 import { endpointsOf } from '../../../read-cluster/endpoints.ts';
+import { gridCell } from '../../kit/look/geometry.ts';
 import type { World } from '../../state/index.ts';
 import type { Drawing, Figure, Level, Room } from '../drawing/model.ts';
-import { CARD, drawPod } from '../drawing/parts.ts';
+import { across, CARD, CODE, drawPod, LABEL, NOTE, SMALL } from '../drawing/parts.ts';
 import { objectTarget } from '../drawing/values.ts';
 import { Sheet } from '../drawing/sheet.ts';
 import { drawServicePill } from './draw-station.ts';
@@ -16,8 +17,6 @@ import { routingOf, type Backend, type Routing, type RuleSet } from './routers.t
 import { stretch } from './stretch.ts';
 
 const [TITLE_HEIGHT, PILL_HEIGHT, LINE, GAP] = [42, 30, 16, 10];
-const SMALL = { size: 12 } as const;
-const CODE = { size: 12, mono: true } as const;
 
 const [POD_PITCH, NAMED_POD_PITCH] = [26, 100];
 
@@ -64,10 +63,8 @@ function drawPods(sheet: Sheet, world: World, service: string, layout: Layout, t
   const [pods, columns] = [podsOf(world, service), podsPerRow(layout)];
   const shown = pods.slice(0, layout.pods);
   const pitch = shown.length * NAMED_POD_PITCH <= columns * POD_PITCH ? NAMED_POD_PITCH : POD_PITCH;
-  shown.forEach((pod, at) => {
-    const [x, y] = [layout.x + layout.pill + 6 + (at % columns) * pitch, top + Math.floor(at / columns) * POD_PITCH];
-    drawPod(sheet, world, pod, { x, y, width: pitch - 2, height: POD_PITCH - 2 });
-  });
+  const first = { x: layout.x + layout.pill + 6, y: top, width: pitch - 2, height: POD_PITCH - 2 };
+  shown.forEach((pod, at) => drawPod(sheet, world, pod, gridCell(first, columns, 2, at)));
   sheet.omit('pods', pods.length - shown.length);
 }
 
@@ -84,11 +81,11 @@ function drawBackend(
   const exists = world.object(service) !== undefined;
   const [left, level] = [MARGIN + document, y + PILL_HEIGHT / 2];
   const stroke = !works ? 'bad' : isServed ? 'accent' : 'edge-strong';
-  const ends = [left, x].map((end) => ({ x: end, y: level }));
+  const ends = across(level, left, x);
   const strokeWidth = percent === undefined ? 2 : 1 + percent / 40;
   if (isServed !== undefined)
     sheet.line(ends, { stroke, strokeWidth, arrow: true, dashed: !works || !isServed || percent === 0 });
-  if (percent !== undefined) sheet.text(`${percent}%`, { x: left + 4, y: level - 20, bold: true, ...SMALL });
+  if (percent !== undefined) sheet.text(`${percent}%`, { x: left + 4, y: level - 20, ...LABEL });
   const box = { x, y, width: pill, height: PILL_HEIGHT };
   const name = `Service ${nameIn(service)}`;
   sheet.thing({ ...box, name, description: diagnosis, ...(exists && { target: objectTarget(service) }) }, () => {
@@ -121,7 +118,7 @@ function drawRuleSet(
   sheet.thing({ ...box, name, description: status.text, target: objectTarget(key) }, () => {
     sheet.shape('document', box, CARD);
     sheet.icon(Signpost, { x: text.x, y: top + 6 }, 14);
-    sheet.text(kind, { x: text.x + 18, y: top + 5, paint: 'ink-soft', ...SMALL });
+    sheet.text(kind, { x: text.x + 18, y: top + 5, ...NOTE });
     sheet.text(nameIn(key), { ...text, y: top + 22, bold: true });
     backends.forEach(({ from }, at) =>
       linesOf(from).forEach((line, row) => sheet.text(line, { ...text, y: tops[at]! + 7 + row * LINE, ...CODE })),

@@ -5,7 +5,7 @@ import { nameIn } from '../../../read-cluster/objects.ts';
 import { selects } from '../../../read-cluster/selectors.ts';
 import { translate } from '../../i18n/index.ts';
 import { nameParts } from '../../../read-cluster/pod-names.ts';
-import { shortNames } from '../../kit/names/short-names.ts';
+import { inset } from '../../kit/look/geometry.ts';
 import type { Endpoint } from '../../../read-cluster/endpoints.ts';
 import type { World } from '../../state/index.ts';
 import type { Rect } from '../drawing/model.ts';
@@ -14,7 +14,7 @@ import type { Sheet } from '../drawing/sheet.ts';
 import type { Snapshot } from '../drawing/snapshot.ts';
 import { LINK } from './draw-endpoints.ts';
 import { CONTROL_LINE, drawProxy, hidesProxy, hidesRules, isAboutRules, PROXY_HEIGHT } from './draw-proxy.ts';
-import { drawFence, drawNodeFrame, inset } from './draw-station.ts';
+import { drawFence, drawNodeFrame } from './draw-station.ts';
 import { drawTable, tableHeight, trimmed } from './draw-table.ts';
 import type { Table } from './model.ts';
 import { nodeRules, proxyWarning } from './node-rules.ts';
@@ -114,10 +114,8 @@ export function drawNodes(
   const columns = Math.max(1, Math.min(count, Math.floor(room / ((isStacked ? MIN_STACKED_WIDTH : MIN_WIDTH) + GAP))));
   const width = Math.min(isStacked ? MIN_WIDTH : MAX_WIDTH, Math.floor(room / columns) - GAP);
   const left = MARGIN + (room - columns * (width + GAP)) / 2;
-  const labels = shortNames(
-    nodes.map(({ node }) => node),
-    (text) => sheet.widthOf(text, { bold: true, mono: true }) <= width - 30,
-  );
+  const names = nodes.map(({ node }) => node);
+  const labels = sheet.shortNames(names, width - 30, { bold: true, mono: true });
   const kept = (nodes.length > columns ? nodes.toSorted((a, b) => rank(a) - rank(b)) : nodes).slice(0, count);
   const shown = kept.map(({ rules, pods, ...rest }) => ({
     ...rest,

@@ -6,9 +6,10 @@ import { selects } from '../../../read-cluster/selectors.ts';
 import { translate } from '../../i18n/index.ts';
 import { type Endpoint, endpointsOf, portsOf } from '../../../read-cluster/endpoints.ts';
 import { entriesOf } from '../../kit/traffic/entries.ts';
-import type { Size } from '../../kit/look/geometry.ts';
+import { sum, type Size } from '../../kit/look/geometry.ts';
 import type { Drawing, Figure, Level, Rect } from '../drawing/model.ts';
-import { Sheet } from '../drawing/sheet.ts';
+import { CODE, LABEL } from '../drawing/parts.ts';
+import { onSheet, Sheet } from '../drawing/sheet.ts';
 import type { Snapshot } from '../drawing/snapshot.ts';
 import { drawEndpointPods, drawSlice, formerEndpoints, isAboutEndpoints, LINK, sliceTable } from './draw-endpoints.ts';
 import { hidesProxy, isAboutRules } from './draw-proxy.ts';
@@ -78,14 +79,11 @@ function waysIn(sheet: Sheet, { world }: Snapshot, key: string, limit: number): 
   const inside = (box: Rect): void =>
     sheet.thing({ ...box, name: title, description: address }, () => {
       sheet.icon(Boxes, { x: box.x, y: box.y + 4 }, 30);
-      sheet.text(title, { x: box.x + 36, y: box.y + 2, size: 12, bold: true });
-      sheet.text(address, { x: box.x + 36, y: box.y + 19, size: 12, mono: true, maxWidth: box.width - 36 });
+      sheet.text(title, { x: box.x + 36, y: box.y + 2, ...LABEL });
+      sheet.text(address, { x: box.x + 36, y: box.y + 19, ...CODE, maxWidth: box.width - 36 });
     });
   sheet.say(`${title}: ${address}.`);
-  const width = Math.max(
-    sheet.widthOf(address, { size: 12, mono: true }),
-    sheet.widthOf(title, { size: 12, bold: true }),
-  );
+  const width = Math.max(sheet.widthOf(address, CODE), sheet.widthOf(title, LABEL));
   return [
     ...routes,
     ...(type === 'LoadBalancer' ? [station('balancer', t('balancer'), balancerOf(service) ?? '<pending>')] : []),
@@ -101,7 +99,7 @@ export function flow(sheet: Sheet, parts: readonly Part[], top: number, gap: num
   const count = parts.findIndex(({ width }) => (total += width + gap) > room);
   const row = parts.slice(0, count < 0 ? undefined : Math.max(1, count));
   const bottom = top + Math.max(...row.map(({ height }) => height));
-  let x = MARGIN + (room - row.reduce((sum, { width }) => sum + width + gap, -gap)) / 2;
+  let x = MARGIN + (room - sum(row.map(({ width }) => width + gap)) + gap) / 2;
   const boxes = row.map(({ width, height, draw }) => {
     const box = { x, y: bottom - height, width, height };
     draw(box);
@@ -113,7 +111,7 @@ export function flow(sheet: Sheet, parts: readonly Part[], top: number, gap: num
 
 /** Returns the boxes that arrows start from. Ways that need several rows share a frame and one arrow. */
 function drawWays(sheet: Sheet, parts: readonly Part[], top: number): Rect[] {
-  const spare = parts.reduce((rest, { width }) => rest - width, sheet.room.width - 2 * MARGIN);
+  const spare = sheet.room.width - 2 * MARGIN - sum(parts.map(({ width }) => width));
   const gap = Math.min(28, Math.floor(spare / Math.max(1, parts.length - 1)));
   if (gap >= 6) return flow(sheet, parts, top, gap);
   const [last] = flow(sheet, parts, top + 6, GAP) as [Rect];
@@ -140,7 +138,7 @@ function servicePart(
     sheet.thing({ ...box, name, description, target: { kind: 'object', key } }, () => {
       const center = { x: box.x + box.width / 2, align: 'center', maxWidth: box.width - 36 } as const;
       drawServicePill(sheet, [name], box, 'accent');
-      sheet.text(address, { ...center, y: box.y + 23, size: 12, mono: true });
+      sheet.text(address, { ...center, y: box.y + 23, ...CODE });
       sheet.text(description, { ...center, y: box.y + 39, size: 12, paint: ready === 0 ? 'bad' : 'ink-soft' });
     });
   sheet.say(`${name}: ${address}. ${description}`);
@@ -252,14 +250,12 @@ function factsOf(snapshot: Snapshot, key: string): ServiceFacts {
 /** Only the nodes, for a question that needs their kube-proxies more than the Service. */
 const proxiesLevel = ({ snapshot, nodes }: ServiceFacts): Level => ({
   counts: { least: 2, most: nodes.length },
-  draw(room, count) {
-    const sheet = new Sheet(room);
+  draw: onSheet((sheet, count) => {
     const unlinked = nodes.map((node) => ({ ...node, link: undefined }));
     const detail = { rows: 3, pods: 0, isStacked: true, hasProxy: true, count, gap: 1 };
-    drawNodes(sheet, snapshot.world, unlinked, { x: 0, y: 0, width: room.width, height: 0 }, detail);
+    drawNodes(sheet, snapshot.world, unlinked, { x: 0, y: 0, width: sheet.room.width, height: 0 }, detail);
     sheet.omit('details');
-    return sheet.finish();
-  },
+  }),
 });
 
 /** First the lists get shorter, then the words go, then the ways in, until only the Service and its pods remain. */

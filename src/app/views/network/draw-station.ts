@@ -18,9 +18,9 @@ import { translate } from '../../i18n/index.ts';
 import { nameParts } from '../../../read-cluster/pod-names.ts';
 import type { World } from '../../state/index.ts';
 import type { Tone } from '../../ui/index.ts';
-import type { Size } from '../../kit/look/geometry.ts';
+import { inset, type Size } from '../../kit/look/geometry.ts';
 import type { Paint, Point, Rect } from '../drawing/model.ts';
-import { CARD, drawNode, drawPod } from '../drawing/parts.ts';
+import { CARD, CODE, drawNode, drawPod, drawSign, LABEL, NOTE } from '../drawing/parts.ts';
 import type { Sheet } from '../drawing/sheet.ts';
 import { drawTable, tableHeight } from './draw-table.ts';
 import type { Station } from './model.ts';
@@ -28,7 +28,6 @@ import type { Station } from './model.ts';
 const RULES_WIDTH = 196;
 const POD_HEIGHT = 48;
 const FENCE = 12;
-const CODE = { size: 12, mono: true } as const;
 
 export const stationIcons: Partial<Record<Station['kind'], LucideIcon>> = {
   users: Users,
@@ -37,13 +36,6 @@ export const stationIcons: Partial<Record<Station['kind'], LucideIcon>> = {
   host: Server,
   nobody: CircleHelp,
 };
-
-export const inset = ({ x, y, width, height }: Rect, by: number): Rect => ({
-  x: x + by,
-  y: y + by,
-  width: width - 2 * by,
-  height: height - 2 * by,
-});
 
 export const leftOf = ({ x, y, height }: Rect): Point => ({ x, y: y + height / 2 });
 export const rightOf = ({ x, y, width, height }: Rect): Point => ({ x: x + width, y: y + height / 2 });
@@ -59,7 +51,7 @@ export function stationSize(
   { kind, label, address, rules, fence, pod, showsNamespace }: Station,
   podWidth: number,
 ): Size {
-  const [name, code] = [sheet.widthOf(label, { size: 12, bold: true }), sheet.widthOf(address, CODE)];
+  const [name, code] = [sheet.widthOf(label, LABEL), sheet.widthOf(address, CODE)];
   if (rules) return { width: RULES_WIDTH, height: tableHeight(rules) };
   if (kind === 'port') return { width: Math.max(60, name + 2), height: 28 };
   if (kind === 'balancer') return { width: Math.max(name, code) + 24, height: 48 };
@@ -104,15 +96,13 @@ export function drawMetPod(
 /** Draws the outline of the NetworkPolicies that isolate a pod. */
 export function drawFence(sheet: Sheet, box: Rect): void {
   sheet.shape('box', box, { fill: 'well', stroke: 'done-fill', strokeWidth: 3, dashed: true, radius: 14 });
-  const corner = { x: box.x + box.width - 13, y: box.y - 7 };
-  sheet.shape('pill', { ...corner, width: 20, height: 20 }, { fill: 'ink' });
-  sheet.icon(Shield, { x: corner.x + 3, y: corner.y + 3 }, 14, 'card');
+  drawSign(sheet, Shield, { x: box.x + box.width - 3, y: box.y + 3 }, 20, { fill: 'ink' });
 }
 
 /** Draws a check mark, a cross or a clock in a circle. */
-export function drawMark(sheet: Sheet, { x, y }: Point, tone: Tone): void {
-  sheet.shape('pill', { x: x - 11, y: y - 11, width: 22, height: 22 }, { fill: tone, stroke: 'card', strokeWidth: 2 });
-  sheet.icon(tone === 'ok' ? Check : tone === 'bad' ? X : Clock, { x: x - 7, y: y - 7 }, 14, 'card');
+export function drawMark(sheet: Sheet, center: Point, tone: Tone): void {
+  const icon = tone === 'ok' ? Check : tone === 'bad' ? X : Clock;
+  drawSign(sheet, icon, center, 22, { fill: tone, stroke: 'card', strokeWidth: 2 });
 }
 
 export function drawStation(sheet: Sheet, world: World, station: Station, box: Rect): void {
@@ -130,14 +120,14 @@ export function drawStation(sheet: Sheet, world: World, station: Station, box: R
     const icon = stationIcons[kind] ?? Server;
     if (kind === 'users' || kind === 'terminal') {
       sheet.icon(icon, { x: center.x - 16, y: y + 2 }, 32);
-      sheet.text(label, { ...center, y: y + 35, size: 12, bold: true });
+      sheet.text(label, { ...center, y: y + 35, ...LABEL });
     } else if (kind === 'port') {
       sheet.shape('box', inner, { ...CARD, radius: 6 });
       sheet.text(address, { ...center, y: y + 6, bold: true, ...CODE });
-      sheet.text(label, { ...center, y: y + height + 2, size: 12, paint: 'ink-soft' });
+      sheet.text(label, { ...center, y: y + height + 2, ...NOTE });
     } else if (kind === 'balancer') {
       sheet.shape('pointer', inner, CARD);
-      sheet.text(label, { x: x + 7, y: y + 7, size: 12, bold: true });
+      sheet.text(label, { x: x + 7, y: y + 7, ...LABEL });
       sheet.text(address, { x: x + 7, y: y + 25, ...CODE });
     } else {
       sheet.shape('box', inner, { ...CARD, dashed: kind === 'nobody' });

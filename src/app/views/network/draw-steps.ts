@@ -1,11 +1,12 @@
 // The words around a request's path: its title, its numbered steps, and the summary that replaces the path in a small room.
 import { Box, ChevronLeft, ChevronRight, DoorOpen, ListTree, Split } from 'lucide-react';
 import { translate } from '../../i18n/index.ts';
+import { inset, squareAt, sum } from '../../kit/look/geometry.ts';
 import { versionOf } from '../../kit/look/workload-colors.ts';
 import type { Point } from '../drawing/model.ts';
-import { badgeWidth, CARD, drawBadge } from '../drawing/parts.ts';
+import { across, badgeWidth, CARD, CODE, drawBadge, drawButton, LABEL, NOTE } from '../drawing/parts.ts';
 import type { Sheet } from '../drawing/sheet.ts';
-import { drawMark, inset, stationIcons } from './draw-station.ts';
+import { drawMark, stationIcons } from './draw-station.ts';
 import type { Journey, Step } from './model.ts';
 import { legStyle, MARGIN } from './place-path.ts';
 
@@ -15,8 +16,7 @@ export interface Stepper {
   readonly go: (at: number | undefined) => void;
 }
 
-const ARROW = 26;
-const CODE = { size: 12, mono: true } as const;
+const BUTTON_WIDTH = 26;
 const summaryIcons = { ...stationIcons, balancer: Split, port: DoorOpen, rules: ListTree, pod: Box };
 
 export interface StepsLook {
@@ -27,8 +27,8 @@ export interface StepsLook {
 
 export function drawNumber(sheet: Sheet, { x, y }: Point, at: number, isCurrent: boolean): void {
   const [fill, paint] = isCurrent ? (['accent', 'on-accent'] as const) : (['accent-soft', 'accent'] as const);
-  sheet.shape('pill', { x: x - 9, y: y - 9, width: 18, height: 18 }, { fill });
-  sheet.text(String(at + 1), { x, y: y - 8, align: 'center', size: 12, bold: true, paint });
+  sheet.shape('pill', squareAt({ x, y }, 18), { fill });
+  sheet.text(String(at + 1), { x, y: y - 8, align: 'center', ...LABEL, paint });
 }
 
 /** Returns its bottom. */
@@ -39,7 +39,7 @@ export function drawTitle(
   size: 13 | 15,
 ): number {
   const t = translate('networkView');
-  const right = sheet.room.width - MARGIN - 2 * ARROW - 4;
+  const right = sheet.room.width - MARGIN - 2 * BUTTON_WIDTH - 4;
   const badge = badgeWidth(sheet, outcome.label, outcome.tone);
   const name = sheet.text(title, { x: MARGIN, y: 4, size, bold: true, maxWidth: right - MARGIN - badge - 12 });
   const x = name.x + name.width + 8;
@@ -52,11 +52,8 @@ export function drawTitle(
     { name: t('next'), icon: ChevronRight, to: at === undefined ? 0 : at < last ? at + 1 : undefined },
   ];
   arrows.forEach(({ name: label, icon, to }, index) => {
-    const box = { x: right + index * (ARROW + 4), y: 1, width: ARROW, height: 24 };
-    sheet.thing({ ...box, name: label, onPress: () => go(to) }, () => {
-      sheet.shape('box', box, { ...CARD, radius: 6 });
-      sheet.icon(icon, { x: box.x + 5, y: box.y + 4 });
-    });
+    const box = { x: right + index * (BUTTON_WIDTH + 4), y: 1, width: BUTTON_WIDTH, height: 24 };
+    drawButton(sheet, { ...box, name: label, onPress: () => go(to) }, icon);
   });
   return 30;
 }
@@ -69,17 +66,14 @@ export function drawSummary(sheet: Sheet, journey: Journey, { at }: Stepper, top
   const pitch = width / stations.length;
   const center = (index: number): Point => ({ x: MARGIN + (index + 0.5) * pitch, y: top + 22 });
   stations.slice(1).forEach((_, index) => {
-    const points = [
-      { ...center(index), x: center(index).x + 15 },
-      { ...center(index), x: center(index + 1).x - 15 },
-    ];
+    const points = across(center(index).y, center(index).x + 15, center(index + 1).x - 15);
     sheet.line(points, legStyle(journey, index, step.station));
   });
   stations.forEach((station, index) => {
     const { x, y } = center(index);
     const { kind, pod, fence, label } = station;
     const fill = pod ? (`workload:${versionOf(pod)}` as const) : 'card';
-    const box = { x: x - 15, y: y - 15, width: 30, height: 30 };
+    const box = squareAt({ x, y }, 30);
     if (fence) sheet.shape('box', inset(box, -5), { stroke: 'done-fill', strokeWidth: 2, dashed: true });
     sheet.thing({ ...box, name: label, description: station.address, part: `network/${kind}` }, () => {
       sheet.shape('box', box, { ...CARD, fill, radius: 8 });
@@ -119,12 +113,12 @@ export function drawSteps(
   const header = hasHeader ? 22 : 2;
   const heightOf = ({ text }: Step): number =>
     sheet.wrap(text, maxWidth, { size }).length * (size + 4) + padding + (destinations === 'under' ? 18 : 0);
-  const total = shown.reduce((sum, step) => sum + heightOf(step), header + 3);
+  const total = header + 3 + sum(shown.map(heightOf));
   sheet.omit('steps', steps.length - shown.length);
   sheet.shape('box', { x: MARGIN, y: top, width, height: total }, CARD);
   if (hasHeader) {
-    sheet.text(t('happens'), { x: left, y: top + 5, size: 12, bold: true, paint: 'ink-soft' });
-    sheet.text(t('destination'), { x: right, y: top + 5, size: 12, paint: 'ink-soft', maxWidth: column - 4 });
+    sheet.text(t('happens'), { x: left, y: top + 5, ...LABEL, paint: 'ink-soft' });
+    sheet.text(t('destination'), { x: right, y: top + 5, ...NOTE, maxWidth: column - 4 });
   }
   let y = top + header;
   steps.forEach((step, at) => {

@@ -1,14 +1,12 @@
 import { BookA, Shield, Signpost, type LucideIcon } from 'lucide-react';
 import { translate } from '../../i18n/index.ts';
 import type { Rect } from '../drawing/model.ts';
-import { CARD } from '../drawing/parts.ts';
+import { across, CARD, CODE, LABEL, NOTE } from '../drawing/parts.ts';
 import type { Sheet } from '../drawing/sheet.ts';
 import type { Row, Table } from './model.ts';
 
 const TITLE_HEIGHT = 24;
 const ROW_HEIGHT = 18;
-const CODE = { size: 12, mono: true } as const;
-const TITLE = { size: 12, bold: true } as const;
 const icons: Partial<Record<Table['kind'], LucideIcon>> = { names: BookA, routes: Signpost, policy: Shield };
 
 /** Keeps at most `limit` rows, which include those that decided something and one that counts the rest. */
@@ -32,8 +30,8 @@ export const tableHeight = ({ heading, rows, warning }: Table): number =>
 /** The width at which nothing in a table is shortened. */
 export function tableWidth(sheet: Sheet, { title, note = '', rows, warning = '' }: Table): number {
   const row = ({ text, note: right = '' }: Row): number => sheet.widthOf(text, CODE) + sheet.widthOf(right, CODE) + 36;
-  const top = sheet.widthOf(title, TITLE) + sheet.widthOf(note, CODE) + 60;
-  return Math.max(top, sheet.widthOf(warning, TITLE) + 20, ...rows.map(row));
+  const top = sheet.widthOf(title, LABEL) + sheet.widthOf(note, CODE) + 60;
+  return Math.max(top, sheet.widthOf(warning, LABEL) + 20, ...rows.map(row));
 }
 
 const describeTable = ({ heading, rows, warning }: Table): string =>
@@ -47,7 +45,7 @@ function drawRow(sheet: Sheet, row: Row, { x, y, width }: Rect, isBranch: boolea
     sheet.shape('box', { x: x + 20, y: y + 4, width: 10, height: 10 }, { fill: `workload:${version}`, radius: 3 });
   const left = x + (isBranch ? (version ? 34 : 22) : 9);
   const paint = tone === 'bad' ? 'bad' : isMarked ? 'ink' : 'ink-soft';
-  const font = isBranch ? TITLE : CODE;
+  const font = isBranch ? LABEL : CODE;
   const right = sheet.text(note, { x: x + width - 8, y: y + 1, align: 'end', maxWidth: width * 0.45, paint, ...font });
   const maxWidth = right.x - left - (note ? 4 : 0);
   sheet.text(text, { x: left, y: y + 1, maxWidth, paint, struck: isStruck, ...CODE });
@@ -58,11 +56,7 @@ function drawBranches(sheet: Sheet, rows: readonly Row[], x: number, top: number
   const ordered = [...rows.entries()].sort(([, a], [, b]) => Number(a.isMarked ?? 0) - Number(b.isMarked ?? 0));
   for (const [at, { isMarked }] of ordered) {
     const y = top + (at + 0.5) * ROW_HEIGHT;
-    const points = [
-      { x: x + 10, y: top },
-      { x: x + 10, y },
-      { x: x + 18, y },
-    ];
+    const points = [{ x: x + 10, y: top }, ...across(y, x + 10, x + 18)];
     sheet.line(points, isMarked ? { stroke: 'accent', strokeWidth: 2 } : { stroke: 'edge-strong' });
   }
 }
@@ -80,14 +74,14 @@ export function drawTable(sheet: Sheet, table: Table, box: Rect): void {
     const icon = icons[kind];
     if (icon) sheet.icon(icon, { x: x + 8, y: y + 6 }, 14);
     const left = x + (icon ? 26 : 8);
-    const top = sheet.text(title, { x: left, y: y + 5, maxWidth: x + width - left - 14, ...TITLE });
+    const top = sheet.text(title, { x: left, y: y + 5, maxWidth: x + width - left - 14, ...LABEL });
     if (sheet.widthOf(note, { size: 12 }) <= x + width - left - top.width - 12)
-      sheet.text(note, { x: x + width - 7, y: y + 5, align: 'end', size: 12, paint: 'ink-soft' });
+      sheet.text(note, { x: x + width - 7, y: y + 5, align: 'end', ...NOTE });
     if (heading) sheet.text(heading, { x: x + 7, y: y + TITLE_HEIGHT, maxWidth: width - 12, ...CODE });
     const rowsTop = y + TITLE_HEIGHT + (heading ? ROW_HEIGHT : 0);
     rows.forEach((row, at) => drawRow(sheet, row, { ...box, y: rowsTop + at * ROW_HEIGHT }, isRules));
     if (isRules && heading) drawBranches(sheet, rows, x, rowsTop);
     const bottom = rowsTop + rows.length * ROW_HEIGHT + 1;
-    if (warning) sheet.text(warning, { x: x + 8, y: bottom, maxWidth: width - 14, paint: 'wait', ...TITLE });
+    if (warning) sheet.text(warning, { x: x + 8, y: bottom, maxWidth: width - 14, paint: 'wait', ...LABEL });
   });
 }

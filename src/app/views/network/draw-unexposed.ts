@@ -2,8 +2,8 @@
 import { keyOf, nameIn, objectsOf } from '../../../read-cluster/objects.ts';
 import { lineageOf } from '../../../read-cluster/owners.ts';
 import { translate } from '../../i18n/index.ts';
-import type { Drawing, Figure, Room } from '../drawing/model.ts';
-import { Sheet } from '../drawing/sheet.ts';
+import type { Figure } from '../drawing/model.ts';
+import { onSheet } from '../drawing/sheet.ts';
 import type { Snapshot } from '../drawing/snapshot.ts';
 import { drawEndpointPods } from './draw-endpoints.ts';
 import { serviceFor } from './services.ts';
@@ -26,9 +26,8 @@ export function unexposedFigure({ world }: Snapshot, key: string): Figure {
   const labels = t('unexposed.labels', {
     labels: selectorText({ matchLabels: workload.object['spec'].template.metadata.labels }),
   });
-  const draw = (room: Room, limit: number): Drawing => {
-    const sheet = new Sheet(room);
-    const center = { x: room.width / 2, align: 'center', maxWidth: 270 } as const;
+  const draw = onSheet((sheet, limit) => {
+    const center = { x: sheet.room.width / 2, align: 'center', maxWidth: 270 } as const;
     const pill = { x: center.x - 150, y: 1, width: 300, height: 56 };
     sheet.shape('pill', pill, { stroke: 'edge-strong', strokeWidth: 2, dashed: true });
     sheet.text(title, { ...center, y: 11, bold: true });
@@ -40,7 +39,6 @@ export function unexposedFigure({ world }: Snapshot, key: string): Figure {
     });
     sheet.text(labels, { ...center, y: bottom + 8 });
     sheet.say(`${title}. ${labels}.`);
-    return sheet.finish();
-  };
+  });
   return { subject: key, levels: [{ counts: { least: 1, most: pods.length }, draw }] };
 }

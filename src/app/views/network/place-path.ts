@@ -1,6 +1,6 @@
 // Places a request's stations from left to right, in as many rows as the width requires. Consecutive stations on one
 // node share a frame, and what a station consulted hangs under its row.
-import type { Rect, Size } from '../../kit/look/geometry.ts';
+import { sum, type Rect, type Size } from '../../kit/look/geometry.ts';
 import type { LineStyle } from '../drawing/model.ts';
 import { HEADER_HEIGHT } from '../drawing/parts.ts';
 import type { Sheet } from '../drawing/sheet.ts';
@@ -95,7 +95,7 @@ function hang(
     ...station.tables.map((item) => ({ item, station, ...sizeOf(item) })),
   ]);
   // A DNS server is drawn beside its table only if everything still fits on one line.
-  let spare = all.reduce((rest, { width }) => rest - width - MIN_GAP, room + MIN_GAP);
+  let spare = room + MIN_GAP - sum(all.map(({ width }) => width + MIN_GAP));
   for (const one of all) {
     if (!('server' in one.item && one.item.server) || spare < DNS_SERVER_WIDTH + MIN_GAP) continue;
     spare -= DNS_SERVER_WIDTH + MIN_GAP;
@@ -108,7 +108,7 @@ function hang(
     const count = all.findIndex(({ width }) => (total += width + MIN_GAP) > room);
     const line = all.splice(0, count < 0 ? all.length : Math.max(1, count));
     let left = MARGIN;
-    let rest = line.reduce((sum, { width }) => sum + width + MIN_GAP, -MIN_GAP);
+    let rest = sum(line.map(({ width }) => width + MIN_GAP)) - MIN_GAP;
     for (const { item, station, width, height } of line) {
       const anchor = placement.boxes.get(station)!;
       const x = Math.max(left, Math.min(anchor.x + (anchor.width - width) / 2, MARGIN + room - rest));

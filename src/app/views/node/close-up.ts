@@ -1,6 +1,6 @@
 import { refersTo } from '../../state/index.ts';
-import type { Figure, Level } from '../drawing/model.ts';
-import { Sheet } from '../drawing/sheet.ts';
+import type { Figure } from '../drawing/model.ts';
+import { onSheet } from '../drawing/sheet.ts';
 import type { Snapshot } from '../drawing/snapshot.ts';
 import { drawBrokenSetting } from './draw-broken-setting.ts';
 import type { Scene } from './draw-pods.ts';
@@ -16,12 +16,7 @@ export function closeUpFigure(
 ): Figure | undefined {
   const { shown = [] } = snapshot;
   function figureOf(subject: string, drawScene: (scene: Scene) => void): Figure {
-    const draw: Level['draw'] = (room) => {
-      const sheet = new Sheet(room);
-      drawScene({ sheet, snapshot, machine });
-      return sheet.finish();
-    };
-    return { subject, levels: [{ draw }] };
+    return { subject, levels: [{ draw: onSheet((sheet) => drawScene({ sheet, snapshot, machine })) }] };
   }
   const setting = machine.host.brokenSetting;
   if (setting && shown.some((name) => refersTo(name, `${machine.name}/${setting.component}`)))

@@ -4,7 +4,7 @@ import { translate } from '../../i18n/index.ts';
 import { clamp } from '../../kit/look/geometry.ts';
 import { componentIcon } from '../../kit/look/component-icons.ts';
 import type { Rect } from '../drawing/model.ts';
-import { ARROW, CARD, down, drawComponent, drawNode, HEADER_HEIGHT } from '../drawing/parts.ts';
+import { ARROW, CARD, down, drawComponent, drawNode, HEADER_HEIGHT, NOTE } from '../drawing/parts.ts';
 import type { Sheet } from '../drawing/sheet.ts';
 import { drawFolder } from './draw-disk.ts';
 import type { Scene } from './draw-pods.ts';
@@ -48,7 +48,7 @@ export function drawBrokenSetting({ sheet, snapshot, machine }: Scene, setting: 
   const page = { x: 6, y: HEADER_HEIGHT + 4, width: width - 12, height: 58 + spare };
   const text = { x: 12, maxWidth: width - 26, mono: true, size: width > 500 && spare > 20 ? 18 : 12 } as const;
   sheet.shape('document', page, CARD);
-  sheet.text(file, { ...text, y: page.y + 4, size: 12, paint: 'ink-soft' });
+  sheet.text(file, { ...text, y: page.y + 4, ...NOTE });
   sheet.text(name, { ...text, y: page.y + 21 + spare / 4 });
   sheet.text(value, { ...text, y: page.y + 38 + spare / 2, bold: true, paint: 'bad' });
   const from = page.y + page.height;

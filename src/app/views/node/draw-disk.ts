@@ -2,9 +2,9 @@ import { FileText, FileX, Layers } from 'lucide-react';
 import type { ResourceUse } from '../../../protocol/index.ts';
 import { shortImage } from '../../../read-cluster/pod-status.ts';
 import { translate } from '../../i18n/index.ts';
-import { shortNames } from '../../kit/names/short-names.ts';
+import { drawMeter } from '../drawing/meter.ts';
 import type { Rect } from '../drawing/model.ts';
-import { NOTE } from '../drawing/parts.ts';
+import { CODE, LABEL, NOTE } from '../drawing/parts.ts';
 import type { Sheet } from '../drawing/sheet.ts';
 import type { Scene } from './draw-pods.ts';
 import { imageName, megabytes } from './machine.ts';
@@ -14,11 +14,10 @@ export const FOLDER_TOP = 28;
 export const CONFIG_HEIGHT = 52;
 const GAUGE_HEIGHT = 31;
 const IMAGE_ROW = 18;
-export const PATH = { size: 12, mono: true } as const;
 
 export function drawFolder(sheet: Sheet, path: string, box: Rect): void {
   sheet.shape('folder', box, { fill: 'well', stroke: 'edge-strong', strokeWidth: 1 });
-  sheet.text(path, { x: box.x + 6, y: box.y + 10, maxWidth: box.width - 10, bold: true, ...PATH });
+  sheet.text(path, { x: box.x + 6, y: box.y + 10, maxWidth: box.width - 10, bold: true, ...CODE });
 }
 
 interface File {
@@ -36,10 +35,10 @@ export function drawFile(
   at: Omit<Rect, 'height'>,
 ): number {
   const paint = isBad || !exists ? 'bad' : 'ink';
-  const width = Math.min(at.width, sheet.widthOf(label, PATH) + 21);
+  const width = Math.min(at.width, sheet.widthOf(label, CODE) + 21);
   sheet.thing({ ...at, width, height: 20, name, description }, () => {
     sheet.icon(paint === 'bad' ? FileX : FileText, { x: at.x, y: at.y + 1 }, 18, paint);
-    sheet.text(label, { x: at.x + 20, y: at.y + 2, maxWidth: width - 20, struck: !exists, paint, ...PATH });
+    sheet.text(label, { x: at.x + 20, y: at.y + 2, maxWidth: width - 20, struck: !exists, paint, ...CODE });
   });
   sheet.say(`${name}: ${description}`);
   return at.x + width;
@@ -52,7 +51,7 @@ export function drawConfig({ sheet, machine: { host } }: Scene, { x, y, width }:
   const description = t(host.hasConfig ? 'file.config' : 'file.noConfig');
   const row = { x: x + 6, y: y + FOLDER_TOP, width: width - 10 };
   const end = drawFile(sheet, { name: 'config.yaml', exists: host.hasConfig, description }, row);
-  if (!host.hasConfig) sheet.text(t('file.missing'), { x: end + 6, y: row.y + 2, size: 12, bold: true, paint: 'bad' });
+  if (!host.hasConfig) sheet.text(t('file.missing'), { x: end + 6, y: row.y + 2, ...LABEL, paint: 'bad' });
   return end;
 }
 
@@ -77,9 +76,7 @@ function drawGauge(sheet: Sheet, resource: 'memory' | 'disk', use: ResourceUse, 
     const used = t(isOver ? 'gauge.over' : 'gauge.used', { percent });
     sheet.text(used, { ...text, x: box.x + box.width, align: 'end' });
     const bar = { ...box, y: box.y + 17, height: 8 };
-    const fill = isOver ? 'bad-fill' : 'accent';
-    sheet.shape('box', bar, { fill: 'well', radius: 3 });
-    sheet.shape('box', { ...bar, width: bar.width * share(use.usedBytes) }, { fill, radius: 3 });
+    drawMeter(sheet, bar, share(use.usedBytes), isOver ? 'bad' : 'ok');
     const x = bar.x + (bar.width - 2) * share(use.evictionBytes);
     sheet.shape('box', { x, y: bar.y - 2, width: 2, height: 12 }, { fill: 'ink', radius: 0 });
   });
@@ -107,19 +104,16 @@ export function drawImages({ sheet, machine }: Scene, area: Omit<Rect, 'height'>
   const list = all.map(({ name, sizeBytes }) => `${imageName(name)} (${megabytes(sizeBytes)})`).join(', ');
   const description = `${machine.runtimeState?.imageStore ?? ''}: ${list || t('images.none')}`;
   const labelOf = (image: string): string => shortImage(image).name + shortImage(image).tag;
-  const fits = (text: string): boolean => sheet.widthOf(text, PATH) <= area.width - 30;
-  const labels = shortNames(
-    shown.map(({ name }) => labelOf(name)),
-    fits,
-  );
+  const names = shown.map(({ name }) => labelOf(name));
+  const labels = sheet.shortNames(names, area.width - 30, CODE);
   sheet.thing({ ...box, name: title, description }, () => {
     drawFolder(sheet, '', box);
-    sheet.text(title, { x: box.x + 6, y: box.y + 10, size: 12, bold: true });
+    sheet.text(title, { x: box.x + 6, y: box.y + 10, ...LABEL });
     const top = box.y + FOLDER_TOP;
     if (all.length === 0) sheet.text(t('images.none'), { x: box.x + 6, y: top, ...NOTE });
     shown.forEach(({ name }, at) => {
       sheet.icon(Layers, { x: box.x + 7, y: top + at * IMAGE_ROW + 1 }, 14, 'ink-soft');
-      sheet.text(labels.get(labelOf(name))!, { x: box.x + 26, y: top + at * IMAGE_ROW, ...PATH });
+      sheet.text(labels.get(labelOf(name))!, { x: box.x + 26, y: top + at * IMAGE_ROW, ...CODE });
     });
   });
   sheet.say(`${title}, ${description}`);

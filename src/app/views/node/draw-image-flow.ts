@@ -3,21 +3,23 @@ import { Laptop, Layers, Warehouse, type LucideIcon } from 'lucide-react';
 import { inspectionOf, type ActorRecord } from '../../../protocol/index.ts';
 import { podStatusOf } from '../../../read-cluster/pod-status.ts';
 import { translate } from '../../i18n/index.ts';
-import { rightOf } from '../../kit/look/geometry.ts';
+import { gridCell, rightOf } from '../../kit/look/geometry.ts';
 import type { Figure, Level, Point, Rect } from '../drawing/model.ts';
 import {
   across,
   ARROW,
   CARD,
+  CODE,
   down,
   drawComponent,
   drawNode,
   drawPod,
   drawTitle,
   HEADER_HEIGHT,
+  LABEL,
   NOTE,
 } from '../drawing/parts.ts';
-import { Sheet } from '../drawing/sheet.ts';
+import { onSheet, type Sheet } from '../drawing/sheet.ts';
 import type { Snapshot } from '../drawing/snapshot.ts';
 import { pullOf } from './draw-outside.ts';
 import type { Scene } from './draw-pods.ts';
@@ -27,7 +29,6 @@ import { readPods } from './pods.ts';
 /** This figure's name as a subject. */
 export const IMAGE_FLOW = 'image';
 const [PAD, ROW, CHIP] = [6, 17, 20];
-const LABEL = { size: 12, bold: true } as const;
 export const MAX_NODES = 3;
 const RUNTIMES: Readonly<Record<string, string>> = { crio: 'CRI-O', dockerd: 'Docker Engine' };
 
@@ -61,7 +62,7 @@ function drawList(
     const [y, bold] = [box.y + at * ROW, own.includes(image)];
     const paint = bold ? 'accent' : 'ink-soft';
     sheet.icon(Layers, { x: box.x, y: y + 2 }, 13, paint);
-    sheet.text(imageName(image), { x: box.x + 16, y, size: 12, mono: true, bold, paint, maxWidth: box.width - 16 });
+    sheet.text(imageName(image), { x: box.x + 16, y, ...CODE, bold, paint, maxWidth: box.width - 16 });
   });
   return images.map(imageName).join(', ') || none;
 }
@@ -112,11 +113,10 @@ function drawMachine(scene: Scene, own: readonly string[], area: Omit<Rect, 'hei
   const images = drawList(sheet, { images: imagesOn(scene), none: translate('nodeView')('flow.noImages') }, own, list);
   sheet.say(`${machine.name}: ${chain.map(nameOf).join(' → ')}. ${images}`);
   const pods = podsOn(scene);
-  const step = (inner.width + 4) / Math.min(columns, pods.length);
+  const first = { x: inner.x, y: podsY, width: (inner.width + 4) / Math.min(columns, pods.length) - 4, height: 38 };
   sheet.omit('pods', pods.length - detail.pods);
   pods.slice(0, detail.pods).forEach((pod, at) => {
-    const place = { x: inner.x + (at % columns) * step, y: podsY + Math.floor(at / columns) * 42 };
-    drawPod(sheet, snapshot.world, pod, { ...place, width: step - 4, height: 38 });
+    drawPod(sheet, snapshot.world, pod, gridCell(first, columns, 4, at));
     sheet.say(`${pod.object.metadata.name}: ${podStatusOf(pod).status}`);
   });
 }
@@ -145,8 +145,8 @@ export function imageFlowFigure(snapshot: Snapshot): Figure {
   const nodes = names.flatMap((name) => readMachine(snapshot, name) ?? []).map((machine) => ({ snapshot, machine }));
   const level = (isBrief: boolean, limit: number): Level => ({
     minWidth: isBrief ? 0 : 560,
-    draw(room) {
-      const sheet = new Sheet(room);
+    draw: onSheet((sheet) => {
+      const { room } = sheet;
       const most = (lists: readonly (readonly unknown[])[]): number =>
         Math.min(limit, Math.max(1, ...lists.map(({ length }) => length)));
       const detail = { isBrief, images: most(nodes.map(imagesOn)), pods: most(nodes.map(podsOn)) };
@@ -174,8 +174,7 @@ export function imageFlowFigure(snapshot: Snapshot): Figure {
         drawPull({ ...node, sheet }, pushed, from, { x: linkX(at), y: area.y });
         drawMachine({ ...node, sheet }, [...built, ...pushed], area, detail);
       });
-      return sheet.finish();
-    },
+    }),
   });
   const wide = [Infinity, 2].map((limit) => level(false, limit));
   return { subject: IMAGE_FLOW, levels: [...wide, ...[Infinity, 2, 1].map((limit) => level(true, limit))] };

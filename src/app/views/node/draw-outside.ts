@@ -6,8 +6,10 @@ import { nodeHealthOf } from '../../../read-cluster/nodes.ts';
 import { shortImage } from '../../../read-cluster/pod-status.ts';
 import { translate } from '../../i18n/index.ts';
 import { controllerTiming } from '../../../read-cluster/timings.ts';
+import { inset } from '../../kit/look/geometry.ts';
+import { drawMeter } from '../drawing/meter.ts';
 import type { Rect } from '../drawing/model.ts';
-import { CARD, drawBadge, drawComponent, drawStatus, drawTitle } from '../drawing/parts.ts';
+import { CARD, drawBadge, drawComponent, drawStatus, drawTitle, LABEL } from '../drawing/parts.ts';
 import type { Scene } from './draw-pods.ts';
 import { isRunning, megabytes, registryOf } from './machine.ts';
 import { isMirror } from './pods.ts';
@@ -43,10 +45,7 @@ function drawHeartbeat({ sheet }: Scene, { seconds, graceSeconds, isLate }: Hear
   sheet.thing({ ...box, name: t('api.heartbeat'), description }, () => {
     sheet.icon(isLate ? HeartCrack : Heart, { x: box.x, y: box.y + 1 }, 14, tone);
     sheet.text(age, { x: box.x + 18, y: box.y, size: 12, bold: isLate, maxWidth: box.width - 18, paint });
-    const bar = { ...box, y: box.y + 19, height: 6 };
-    sheet.shape('box', bar, { fill: 'well', radius: 3 });
-    const width = bar.width * Math.max(0, 1 - seconds / graceSeconds);
-    sheet.shape('box', { ...bar, width }, { fill: `${tone}-fill`, radius: 3 });
+    drawMeter(sheet, { ...box, y: box.y + 19, height: 6 }, 1 - seconds / graceSeconds, tone);
   });
   sheet.say(description);
 }
@@ -67,16 +66,12 @@ function drawMirrors(scene: Scene, all: readonly string[], area: Omit<Rect, 'hei
   const keys = all.toSorted((a, b) => Number(b === recreated) - Number(a === recreated));
   const t = translate('nodeView');
   const title = t('api.mirrors', { amount: keys.length });
-  sheet.text(title, { ...area, size: 12, bold: true });
+  sheet.text(title, { ...area, ...LABEL });
   keys.slice(0, MAX_MIRRORS).forEach((key, at) => {
     const name = key.split('/')[2]!;
     const box = { ...area, y: area.y + 17 + (recreated && at > 0 ? at + 1 : at) * 17, height: 17 };
     if (key === recreated) {
-      sheet.shape(
-        'box',
-        { x: box.x - 4, y: box.y, width: box.width + 8, height: 34 },
-        { fill: 'wait-soft', radius: 4 },
-      );
+      sheet.shape('box', inset({ ...box, height: 34 }, -4, 0), { fill: 'wait-soft', radius: 4 });
       sheet.text(t('api.recreated'), { x: box.x, y: box.y + 17, size: 12, paint: 'wait', maxWidth: box.width + 4 });
       sheet.say(`${name}: ${t('api.recreated')}`);
     }

@@ -2,9 +2,9 @@ import { Container, SquareDashed } from 'lucide-react';
 import { podStatusOf } from '../../../read-cluster/pod-status.ts';
 import { translate } from '../../i18n/index.ts';
 import { shortPodName } from '../../../read-cluster/pod-names.ts';
-import { shortNames } from '../../kit/names/short-names.ts';
+import { gridCell, sum } from '../../kit/look/geometry.ts';
 import type { Paint, Rect } from '../drawing/model.ts';
-import { CARD, drawPod } from '../drawing/parts.ts';
+import { CARD, drawPod, SMALL } from '../drawing/parts.ts';
 import type { Sheet } from '../drawing/sheet.ts';
 import type { Snapshot } from '../drawing/snapshot.ts';
 import { isRunning, type Machine } from './machine.ts';
@@ -14,7 +14,6 @@ export const POD_HEIGHT = 40;
 export const POD_STEP = 45;
 const MIN_POD_WIDTH = 205;
 const CHIP = 24;
-const SMALL = { size: 12 } as const;
 
 export interface Scene {
   readonly sheet: Sheet;
@@ -45,7 +44,7 @@ function drawContainers({ sheet }: Scene, pod: LocalPod, box: Rect, room: number
     ...pod.containers.map((one) => ({ name: one.name, icon: Container, isAlive: isUp(one) })),
   ].slice(0, Math.max(2, Math.floor(room / (CHIP + 3))));
   const named = (name: string): number => CHIP + sheet.widthOf(name, SMALL) + 5;
-  const hasNames = chips.reduce((sum, { name }) => sum + named(name) + 3, 0) <= room;
+  const hasNames = sum(chips.map(({ name }) => named(name) + 3)) <= room;
   let x = box.x + box.width - 4;
   for (const { name, icon, isAlive } of chips.toReversed()) {
     const width = hasNames ? named(name) : CHIP;
@@ -104,13 +103,9 @@ export function drawPodGrid(scene: Scene, pods: readonly LocalPod[], area: Omit<
   const { sheet } = scene;
   const columns = pods.length > 2 ? Math.max(1, Math.floor(area.width / MIN_POD_WIDTH)) : 1;
   const width = (area.width + 5) / columns - 5;
-  const labels = shortNames(
-    pods.map(({ name }) => shortPodName(name)),
-    (text) => sheet.widthOf(text, { bold: true }) <= width - 2 * CHIP - 22,
-  );
-  pods.forEach((pod, at) => {
-    const [x, y] = [area.x + (at % columns) * (width + 5), area.y + Math.floor(at / columns) * POD_STEP];
-    drawLocalPod(scene, pod, { x, y, width, height: POD_HEIGHT }, labels.get(shortPodName(pod.name))!);
-  });
+  const names = pods.map(({ name }) => shortPodName(name));
+  const labels = sheet.shortNames(names, width - 2 * CHIP - 22, { bold: true });
+  const first = { ...area, width, height: POD_HEIGHT };
+  pods.forEach((pod, at) => drawLocalPod(scene, pod, gridCell(first, columns, 5, at), labels.get(names[at]!)!));
   return area.y + Math.ceil(pods.length / columns) * POD_STEP;
 }

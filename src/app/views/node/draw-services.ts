@@ -6,7 +6,7 @@ import { shortPodName } from '../../../read-cluster/pod-names.ts';
 import type { Tone } from '../../ui/index.ts';
 import { rightOf } from '../../kit/look/geometry.ts';
 import type { Rect } from '../drawing/model.ts';
-import { across, ARROW, drawComponent, drawStatus, IDLE, NOTE } from '../drawing/parts.ts';
+import { across, ARROW, CODE, drawComponent, drawStatus, IDLE, NOTE } from '../drawing/parts.ts';
 import type { Scene } from './draw-pods.ts';
 import { isRunning, reachesRuntime } from './machine.ts';
 
@@ -89,7 +89,7 @@ function drawRuntime(scene: Scene, box: Rect, calls: readonly CriCallInspection[
       const [icon, paint] = CALLS[result];
       const y = box.y + 39 + index * 16;
       sheet.icon(icon, { x: at.x, y: y + 2 }, 13, paint);
-      sheet.text(method, { x: at.x + 17, y, size: 12, mono: true, ...(result !== 'done' && { bold: true, paint }) });
+      sheet.text(method, { x: at.x + 17, y, ...CODE, ...(result !== 'done' && { bold: true, paint }) });
     });
   });
 }

@@ -4,9 +4,8 @@ import { keyOf } from '../../../read-cluster/objects.ts';
 import { podStatusOf } from '../../../read-cluster/pod-status.ts';
 import { translate } from '../../i18n/index.ts';
 import { clamp, rightOf } from '../../kit/look/geometry.ts';
-import { shortNames } from '../../kit/names/short-names.ts';
 import type { Drawing, Figure, Level, Point, Rect } from '../drawing/model.ts';
-import { across, ARROW, drawNode, HEADER_HEIGHT, IDLE, NOTE } from '../drawing/parts.ts';
+import { across, ARROW, CODE, drawNode, HEADER_HEIGHT, IDLE, NOTE } from '../drawing/parts.ts';
 import { Sheet } from '../drawing/sheet.ts';
 import type { Snapshot } from '../drawing/snapshot.ts';
 import { closeUpFigure } from './close-up.ts';
@@ -20,7 +19,6 @@ import {
   drawImages,
   FOLDER_TOP,
   MANIFESTS,
-  PATH,
 } from './draw-disk.ts';
 import { drawApiServer, drawRegistry, heartbeatOf, pullOf } from './draw-outside.ts';
 import { drawLocalPod, drawPodGrid, POD_HEIGHT, POD_STEP, type Scene } from './draw-pods.ts';
@@ -79,11 +77,8 @@ function drawManifests(scene: Scene, manifests: readonly Manifest[], folder: Col
     sheet.text(none, { x: folder.x + 6, y: folder.y + FOLDER_TOP, ...NOTE });
     sheet.say(`${MANIFESTS}: ${none}`);
   }
-  const fits = (text: string): boolean => sheet.widthOf(text, PATH) <= fileWidth(folder, column) - 21;
-  const labels = shortNames(
-    manifests.map(({ file }) => file),
-    fits,
-  );
+  const files = manifests.map(({ file }) => file);
+  const labels = sheet.shortNames(files, fileWidth(folder, column) - 21, CODE);
   manifests.forEach((manifest, at) =>
     drawManifest(scene, manifest, labels.get(manifest.file)!, folder, {
       ...column,

@@ -1,6 +1,8 @@
 import { X } from 'lucide-react';
+import { squareAt } from '../../kit/look/geometry.ts';
+import { drawMeter } from '../drawing/meter.ts';
 import type { Point } from '../drawing/model.ts';
-import { badgeWidth, drawStatus, NOTE } from '../drawing/parts.ts';
+import { badgeWidth, drawSign, drawStatus, NOTE } from '../drawing/parts.ts';
 import type { Sheet } from '../drawing/sheet.ts';
 import type { Card, Row } from './cards.ts';
 
@@ -22,13 +24,7 @@ function figureWidth({ slots, gauge }: Row, width: number): number {
 
 function drawFigure(sheet: Sheet, { slots, gauge }: Row, { x, y }: Point, width: number): void {
   if (gauge !== undefined) {
-    const box = { x: x + 6, y: y + 3, width: width - 6, height: 11 };
-    sheet.shape('box', box, { fill: 'card', stroke: 'edge-strong', strokeWidth: 1, radius: 3 });
-    sheet.shape(
-      'box',
-      { ...box, width: box.width * Math.min(1, gauge) },
-      { fill: gauge > 0.85 ? 'bad-fill' : 'accent', radius: 3 },
-    );
+    drawMeter(sheet, { x: x + 6, y: y + 3, width: width - 6, height: 11 }, gauge);
   } else if (slots && slots.count > MAX_SLOTS) {
     sheet.text(`✕ ${slots.filled}/${slots.count}`, {
       x: x + 4,
@@ -39,13 +35,9 @@ function drawFigure(sheet: Sheet, { slots, gauge }: Row, { x, y }: Point, width:
     });
   } else
     for (let at = 0; at < (slots?.count ?? 0); at++) {
-      const box = { x: x + 6 + 17 * at, y: y + 1, width: 15, height: 15 };
-      sheet.shape(
-        'pill',
-        box,
-        at < slots!.filled ? { fill: 'bad' } : { stroke: 'ink-faint', strokeWidth: 1, dashed: true },
-      );
-      if (at < slots!.filled) sheet.icon(X, { x: box.x + 2, y: box.y + 2 }, 11, 'card');
+      const center = { x: x + 13.5 + 17 * at, y: y + 8.5 };
+      if (at < slots!.filled) drawSign(sheet, X, center, 15, { fill: 'bad' });
+      else sheet.shape('pill', squareAt(center, 15), { stroke: 'ink-faint', strokeWidth: 1, dashed: true });
     }
 }
 

@@ -1,5 +1,5 @@
 import { translate } from '../../i18n/index.ts';
-import { rightOf } from '../../kit/look/geometry.ts';
+import { rightOf, squareAt } from '../../kit/look/geometry.ts';
 import type { Paint, Rect } from '../drawing/model.ts';
 import { across, CARD, down, IDLE, NOTE } from '../drawing/parts.ts';
 import type { Sheet } from '../drawing/sheet.ts';
@@ -49,7 +49,7 @@ function drawMounts(sheet: Sheet, boxes: ReadonlyMap<string, Rect>, volumes: rea
       const to = boxes.get(`container ${container}`)!;
       const x = to.x + to.width - 24 - 14 * at;
       sheet.line([...down(start, bottom, y), ...down(x, y, bottom)], { stroke: 'ink-soft' });
-      sheet.shape('pill', { x: x - 3.5, y: bottom - 3.5, width: 7, height: 7 }, { fill: 'ink-soft' });
+      sheet.shape('pill', squareAt({ x, y: bottom }, 7), { fill: 'ink-soft' });
     }
   });
 }

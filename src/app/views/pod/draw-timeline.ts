@@ -1,8 +1,9 @@
 import { SECOND_US } from '../../../protocol/time.ts';
 import { clockText, translate } from '../../i18n/index.ts';
-import { shortNames } from '../../kit/names/short-names.ts';
+import { clamp, squareAt, sum } from '../../kit/look/geometry.ts';
 import { versionOf } from '../../kit/look/workload-colors.ts';
 import type { Rect } from '../drawing/model.ts';
+import { down, LABEL } from '../drawing/parts.ts';
 import type { Sheet } from '../drawing/sheet.ts';
 import { AXIS_HEIGHT, secondsText, TimeChart, type Lane, type Sample } from '../drawing/time-chart.ts';
 import { phaseTones } from './cards.ts';
@@ -98,8 +99,7 @@ function drawRuns(chart: TimeChart, container: ContainerFacts, whole: Lane, hasN
     if (!isSaid || hasArrow) continue;
     arrowXs.push(x);
     chart.claim(arrow);
-    const ends = [bottom + NOTES, bottom].map((end) => ({ x, y: end }));
-    chart.guide(ends, { stroke: look.paint, arrow: true });
+    chart.guide(down(x, bottom + NOTES, bottom), { stroke: look.paint, arrow: true });
   }
   return [...phases.map((phase) => ({ atUs: phase.fromUs, texts: phaseTexts(phase) })), ...notes]
     .sort((a, b) => a.atUs - b.atUs)
@@ -118,7 +118,7 @@ function drawBeats(chart: TimeChart, { beats, spec, type }: ProbeFacts, lane: La
     if (x - lastX < (passed || size < 12 ? 5 : size - 1) && passed === shown[at - 1]?.passed) return;
     lastX = x;
     const side = passed ? Math.min(8, size - 1) : size;
-    const box = { x: x - side / 2, y: y - side / 2, width: side, height: side };
+    const box = squareAt({ x, y }, side);
     if (passed) chart.sheet.shape('pill', box, { fill: 'ok-fill' });
     else if (size >= 12) chart.result(false, { x, y }, size);
     else
@@ -186,11 +186,9 @@ function drawUse(
 function plansOf(chart: TimeChart, facts: PodFacts): { plans: Plan[]; optional: Plan[] } {
   const t = translate('podView');
   const { containers, focus, cpu, pod, endUs } = facts;
-  const fits = (text: string): boolean => chart.sheet.widthOf(text, { size: 12, bold: true }) <= chart.left - 8;
-  const short = shortNames(
-    containers.map(({ spec }) => spec.name),
-    fits,
-  );
+  const fits = (text: string): boolean => chart.sheet.widthOf(text, LABEL) <= chart.left - 8;
+  const names = containers.map(({ spec }) => spec.name);
+  const short = chart.sheet.shortNames(names, chart.left - 8, LABEL);
   const runs = [
     ...containers.filter((one) => one !== focus || focus.probes.length === 0),
     ...(focus.probes.length > 0 ? [focus] : []),
@@ -257,11 +255,11 @@ export function drawTimeline(
   const chart = new TimeChart(sheet, facts.range, facts.nowUs, isNarrow ? 74 : 128, area.width - (isNarrow ? 10 : 44));
   const containers = shown === 'focus' ? [facts.focus] : facts.containers;
   const { plans, optional } = plansOf(chart, { ...facts, containers });
-  const spare = (): number => plans.reduce((rest, { least }) => rest - least - GAP, area.height - AXIS_HEIGHT);
+  const spare = (): number => area.height - AXIS_HEIGHT - sum(plans.map(({ least }) => least + GAP));
   if (shown === 'all') plans.push(...optional);
   else sheet.omit('details', optional.length);
-  const wanted = plans.reduce((sum, { least, most }) => sum + most - least + GAP, 0);
-  const share = Math.max(0, Math.min(1, spare() / wanted));
+  const wanted = sum(plans.map(({ least, most }) => most - least + GAP));
+  const share = clamp(spare() / wanted, 0, 1);
   let y = area.y + AXIS_HEIGHT;
   const lanes = plans.map((plan) => {
     const lane = { y, height: plan.least + share * (plan.most - plan.least) };

@@ -2,6 +2,7 @@
 import { HeartPulse } from 'lucide-react';
 import { translate } from '../../i18n/index.ts';
 import type { Rect } from '../drawing/model.ts';
+import { across, down, LABEL } from '../drawing/parts.ts';
 import type { Sheet } from '../drawing/sheet.ts';
 import { handlerText } from '../pod/spec.ts';
 import type { Lane, QueuedProbe } from './facts.ts';
@@ -24,7 +25,7 @@ function drawProbe(sheet: Sheet, probe: QueuedProbe, box: Rect, track: Rect, isL
     const tone = isLate ? 'bad' : 'ok';
     sheet.shape('pill', box, { fill: `${tone}-soft`, stroke: tone });
     sheet.icon(HeartPulse, { x: box.x + 6, y: middle - 7 }, 14, tone);
-    sheet.text(t('probe.name'), { x: box.x + 23, y: middle - 8, size: 12, bold: true, paint: tone });
+    sheet.text(t('probe.name'), { x: box.x + 23, y: middle - 8, ...LABEL, paint: tone });
   });
 }
 
@@ -56,23 +57,15 @@ export function drawTrack(
   if (!probe?.joinsQueue) return;
   const x = placeIn(track, spanUs, probe.timeoutUs);
   if (probe.timeoutUs <= spanUs)
-    sheet.line(
-      [
-        { x, y: y - 1 },
-        { x, y: y + height + 4 },
-      ],
-      { stroke: isRunning ? 'ink' : 'edge-strong', strokeWidth: 2, dashed: true, isGuide: true },
-    );
+    sheet.line(down(x, y - 1, y + height + 4), {
+      stroke: isRunning ? 'ink' : 'edge-strong',
+      strokeWidth: 2,
+      dashed: true,
+      isGuide: true,
+    });
   if (!isRunning || !probe.last) return;
   const [middle, tall] = [y + height / 2, Math.min(26, height - 2)];
   const box = { x: back - PROBE_WIDTH - 2, y: middle - tall / 2, width: PROBE_WIDTH, height: tall };
-  if (box.x - fromX > 10)
-    sheet.line(
-      [
-        { x: fromX, y: middle },
-        { x: box.x, y: middle },
-      ],
-      { stroke: 'wire', arrow: true },
-    );
+  if (box.x - fromX > 10) sheet.line(across(middle, fromX, box.x), { stroke: 'wire', arrow: true });
   drawProbe(sheet, probe, box, track, waitUs > probe.timeoutUs || (waiting === 0 && !probe.last.passed));
 }

@@ -7,8 +7,9 @@ import type { World } from '../../state/index.ts';
 import { percentOf } from '../../state/queries/traffic.ts';
 import { drawMeter } from '../drawing/meter.ts';
 import type { Drawing, Figure, Rect, Room } from '../drawing/model.ts';
-import { drawComponent, drawPod } from '../drawing/parts.ts';
+import { drawComponent, drawPod, LABEL } from '../drawing/parts.ts';
 import { Sheet } from '../drawing/sheet.ts';
+import { keepFirst } from '../drawing/values.ts';
 import { handlerText } from '../pod/spec.ts';
 import { drawTrack, placeIn } from './draw-lane.ts';
 import type { Lane, QueueFacts } from './facts.ts';
@@ -74,15 +75,14 @@ function drawSettings(sheet: Sheet, { probe }: Lane, track: Omit<Rect, 'height'>
   if (!probe) return;
   const note = probe.joinsQueue ? `timeoutSeconds: ${probe.timeoutUs / SECOND_US}` : t('skipsQueue');
   const x = probe.joinsQueue ? placeIn(track, spanUs, probe.timeoutUs) : width / 2;
-  sheet.text(note, { x, y: track.y, align: 'center', size: 12, bold: true, mono: probe.joinsQueue, maxWidth: 2 * x });
+  sheet.text(note, { x, y: track.y, align: 'center', ...LABEL, mono: probe.joinsQueue, maxWidth: 2 * x });
   sheet.say(note);
 }
 
 /** The pods that matter most, in their usual order. */
 function mostTroubled(lanes: readonly Lane[], count: number): Lane[] {
   const rank = (lane: Lane): number => Number(Boolean(lane.load?.waiting)) + Number(verdictOf(lane).paint === 'bad');
-  const kept = new Set(lanes.toSorted((a, b) => rank(b) - rank(a)).slice(0, count));
-  return lanes.filter((lane) => kept.has(lane));
+  return keepFirst(lanes, count, (lane) => -rank(lane));
 }
 
 function drawRows(world: World, { lanes: all }: QueueFacts, sizes: typeof WIDE, room: Room, count: number): Drawing {

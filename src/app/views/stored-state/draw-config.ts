@@ -2,9 +2,10 @@ import { Check, Clock, File, FileLock, SquareTerminal } from 'lucide-react';
 import { createdUs } from '../../../read-cluster/objects.ts';
 import { nodeNameOf } from '../../../read-cluster/pods.ts';
 import { clockText, translate } from '../../i18n/index.ts';
+import { sum } from '../../kit/look/geometry.ts';
 import type { World } from '../../state/index.ts';
 import type { Drawing, Figure, Level, Paint, Rect, Room } from '../drawing/model.ts';
-import { ARROW, CARD, down, NOTE } from '../drawing/parts.ts';
+import { ARROW, CARD, down, LABEL, NOTE } from '../drawing/parts.ts';
 import { Sheet } from '../drawing/sheet.ts';
 import { objectTarget, oneLine } from '../drawing/values.ts';
 import { isOld, type ConfigFacts, type Entry, type Holding, type Reader } from './config-facts.ts';
@@ -63,7 +64,7 @@ function drawEntry(sheet: Sheet, { name, value, change }: Entry, box: Omit<Rect,
     change &&
     (change.from === undefined ? t('addedAt', { time }) : t('changedAt', { time, value: oneLine(change.from) }));
   drawPair(sheet, `${name}:`, text, box);
-  if (note) sheet.text(note, { x: box.x, y: box.y + 28, size: 12, bold: true, paint: 'ink', maxWidth: box.width });
+  if (note) sheet.text(note, { x: box.x, y: box.y + 28, ...LABEL, paint: 'ink', maxWidth: box.width });
   sheet.say(`${name}: ${text}. ${note ?? ''}`.trim());
 }
 
@@ -76,7 +77,7 @@ function drawDocument(sheet: Sheet, facts: ConfigFacts, at: Omit<Rect, 'height'>
   const isLow = detail.arrangement === 'tight-under';
   const titleHeight = isLow ? 28 : DOCUMENT_TITLE_HEIGHT;
   sheet.omit('keys', entries.length - shown.length);
-  const height = shown.reduce((sum, entry) => sum + entryHeight(entry), titleHeight + (note ? 22 : isLow ? -2 : 4));
+  const height = titleHeight + sum(shown.map(entryHeight)) + (note ? 22 : isLow ? -2 : 4);
   const box = { ...at, height };
   const description = exists ? t(kind === 'Secret' ? 'hidden' : 'keys', { count: entries.length }) : note;
   sheet.say(`${kind} ${name}: ${description}`);
@@ -172,7 +173,7 @@ function drawReader(sheet: Sheet, world: World, reader: Reader, at: Omit<Rect, '
   sheet.omit('details', all.length - panels.length);
   const isTall = detail.arrangement === 'tall';
   const heights = panels.map((panel) => panelHeight(panel, detail) + GAP);
-  const height = isTall ? heights.reduce((sum, one) => sum + one, 0) : Math.max(0, ...heights);
+  const height = isTall ? sum(heights) : Math.max(0, ...heights);
   const box = { ...at, height: podTitleHeight(at.width) + Math.max(2, height) };
   const pitch = (box.width - GAP) / (isTall ? 1 : Math.max(1, panels.length));
   const note = `${t('created', { time: clockText(createdUs(record)) })} · ${nodeNameOf(record) || t('noNode')}`;

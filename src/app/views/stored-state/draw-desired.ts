@@ -3,11 +3,11 @@ import { keyOf } from '../../../read-cluster/objects.ts';
 import { podStatusOf } from '../../../read-cluster/pod-status.ts';
 import { translate } from '../../i18n/index.ts';
 import type { World } from '../../state/index.ts';
-import { bottomOf, rightOf } from '../../kit/look/geometry.ts';
-import type { Drawing, Figure, Level, Paint, Point, Rect, Room } from '../drawing/model.ts';
+import { bottomOf, gridCell, inset, rightOf } from '../../kit/look/geometry.ts';
+import type { Figure, Level, Paint, Point, Rect, Room } from '../drawing/model.ts';
 import { across, ARROW, CARD, down, drawComponent, drawPod, NOTE, type PodOptions } from '../drawing/parts.ts';
-import { objectTarget } from '../drawing/values.ts';
-import { Sheet } from '../drawing/sheet.ts';
+import { keepFirst, objectTarget } from '../drawing/values.ts';
+import { onSheet, type Sheet } from '../drawing/sheet.ts';
 import type { Snapshot } from '../drawing/snapshot.ts';
 import { desiredFacts, type Declared, type DesiredFacts, type SourceFile, isOutdated } from './desired-facts.ts';
 import { manifestFigure } from './draw-manifest.ts';
@@ -73,8 +73,7 @@ function drawHeading(sheet: Sheet, column: 'file' | 'etcd' | 'pods', box: Rect):
 function drawFields(sheet: Sheet, facts: DesiredFacts, declared: Declared, box: Rect, limit: number): string {
   const all = linesOf(facts, declared, declared === facts.desired ? facts.before : undefined);
   const rank = ({ field }: Line): number => (!field ? 2 : facts.drifted.includes(field) ? 0 : 1);
-  const kept = all.toSorted((a, b) => rank(a) - rank(b)).slice(0, limit);
-  const lines = all.filter((line) => kept.includes(line));
+  const lines = keepFirst(all, limit, rank);
   const widest = Math.max(120, ...lines.map(({ text }) => sheet.widthOf(text, { mono: true, size: 15 })));
   const isRoomy = box.width >= widest + 2 * GAP && box.height >= 30 * lines.length;
   const pitch = Math.min(isRoomy ? 36 : 26, box.height / lines.length);
@@ -90,12 +89,9 @@ function drawFields(sheet: Sheet, facts: DesiredFacts, declared: Declared, box: 
   return lines.map(({ text }) => text).join(', ');
 }
 
-const inset = ({ x, y, width, height }: Rect, top: number, bottom = GAP): Rect => ({
-  x: x + GAP,
-  y: y + top,
-  width: width - 2 * GAP,
-  height: height - top - bottom,
-});
+/** The part of a column's box that has its content. */
+const contentOf = (box: Rect, top: number, bottom = GAP): Rect =>
+  inset({ ...box, y: box.y + top, height: box.height - top - bottom }, GAP, 0);
 
 const fileIn = ({ file, source }: DesiredFacts): Declared | undefined => (source?.isDeleted ? undefined : file);
 
@@ -109,7 +105,7 @@ function drawFile(sheet: Sheet, facts: DesiredFacts, column: Rect, detail: Detai
   sheet.thing({ ...box, name, part: 'file', description: file ? t('desired.aboutFile') : absence }, () => {
     sheet.shape('document', box, file ? CARD : { stroke: 'ink-faint', dashed: true });
     const hasNote = file !== undefined && !detail.isNarrow && box.height > 2 * LID + detail.lines * 36;
-    const inner = inset(box, LID);
+    const inner = contentOf(box, LID);
     const line = { x: inner.x + GAP, maxWidth: inner.width - 2 * GAP };
     if (source) sheet.text(source.name, { ...line, y: box.y + 4, mono: true, bold: true, struck: source.isDeleted });
     if (hasNote) sheet.text(t('desired.applied'), { ...line, y: bottomOf(box) - 22, ...NOTE });
@@ -132,7 +128,8 @@ function drawStored(sheet: Sheet, facts: DesiredFacts, column: Rect, detail: Det
   const description = t('desired.ready', { ready: facts.ready, count: facts.desired.replicas ?? 0 });
   sheet.thing({ ...box, name: `${facts.kind} ${facts.name}`, description, target: objectTarget(facts.key) }, () => {
     drawComponent(sheet, 'etcd', box);
-    sheet.say(`${t('desired.title.etcd')}: ${drawFields(sheet, facts, facts.desired, inset(box, LID), detail.lines)}`);
+    const fields = drawFields(sheet, facts, facts.desired, contentOf(box, LID), detail.lines);
+    sheet.say(`${t('desired.title.etcd')}: ${fields}`);
   });
 }
 
@@ -152,7 +149,7 @@ function drawPods(sheet: Sheet, world: World, facts: DesiredFacts, column: Rect,
   const t = translate('dataView');
   const { pods, ready, desired } = facts;
   const box = drawHeading(sheet, 'pods', column);
-  const grid = inset(box, SUMMARY_HEIGHT, 0);
+  const grid = contentOf(box, SUMMARY_HEIGHT, 0);
   const shown = detail.slots;
   // A status such as ImagePullBackOff needs the whole width of a column.
   const least = grid.width < 2 * WORDY_POD.width && shown * WORDY_POD.height <= grid.height ? 1 : 2;
@@ -164,8 +161,7 @@ function drawPods(sheet: Sheet, world: World, facts: DesiredFacts, column: Rect,
   sheet.text(summary, { x: grid.x, y: box.y + 7, bold: true, maxWidth: grid.width });
   sheet.say(`${t('desired.title.pods')}: ${summary}`);
   for (let at = 0; at < shown; at++) {
-    const [x, y] = [grid.x + (at % columns) * pitch.x, grid.y + Math.floor(at / columns) * pitch.y];
-    const slot = { x, y, width: pitch.x - 4, height: pitch.y - 4 };
+    const slot = gridCell({ ...grid, width: pitch.x - 4, height: pitch.y - 4 }, columns, 4, at);
     const pod = pods[at] ?? facts.gone[at - Math.max(pods.length, desired.replicas ?? 0)];
     if (pod) drawPod(sheet, world, pod, slot, lookOf(pod, facts));
     else sheet.shape('box', slot, { stroke: 'ink-faint', dashed: true, radius: 6 });
@@ -207,7 +203,7 @@ function columnsIn(room: Room, top: number, { isNarrow, lines, slots }: Detail):
   return [column(0), column(1), column(2)];
 }
 
-function drawDesired(sheet: Sheet, facts: DesiredFacts, world: World, detail: Detail): Drawing {
+function drawDesired(sheet: Sheet, facts: DesiredFacts, world: World, detail: Detail): void {
   const top = detail.hasHeadline ? drawHeadline(sheet, ...headlineOf(facts), detail.isNarrow ? 13 : 15) : 0;
   const [file, stored, pods] = columnsIn(sheet.room, top, detail);
   const between = (left: Rect, right: Rect): Point[] =>
@@ -221,7 +217,6 @@ function drawDesired(sheet: Sheet, facts: DesiredFacts, world: World, detail: De
   const controllers = translate('dataView')('desired.controllers');
   drawLink(sheet, controllers, facts.isReconciled, toPods);
   drawPods(sheet, world, facts, pods, detail);
-  return sheet.finish();
 }
 
 /** A workload's file, its desired state and its actual state. The last field to remain is one that differs. */
@@ -233,12 +228,12 @@ export function desiredFigure(facts: DesiredFacts, world: World): Figure {
   const level = (isNarrow: boolean, limit: number, hasHeadline = true): Level => ({
     minWidth: isNarrow ? 0 : 680,
     counts: { least: 1, most },
-    draw(room, slots) {
-      const [sheet, lines] = [new Sheet(room), Math.min(all, limit)];
+    draw: onSheet((sheet, slots) => {
+      const lines = Math.min(all, limit);
       if (slots < most) sheet.omit('pods', wanted - slots);
       sheet.omit('details', all - lines + (hasHeadline ? 0 : 1));
-      return drawDesired(sheet, facts, world, { isNarrow, hasHeadline, lines, slots });
-    },
+      drawDesired(sheet, facts, world, { isNarrow, hasHeadline, lines, slots });
+    }),
   });
   const narrow = [all, 2, 1].map((limit) => level(true, limit));
   return { subject: facts.key, levels: [level(false, all), level(false, 3), ...narrow, level(true, 1, false)] };

@@ -3,10 +3,10 @@ import { FileLock } from 'lucide-react';
 import { translate } from '../../i18n/index.ts';
 import { shortPodName } from '../../../read-cluster/pod-names.ts';
 import type { World } from '../../state/index.ts';
-import type { Drawing, Figure, Rect } from '../drawing/model.ts';
+import type { Figure, Rect } from '../drawing/model.ts';
 import { ARROW, CARD, down, drawComponent, drawPod, drawTitle, NOTE } from '../drawing/parts.ts';
 import { decode, oneLine } from '../drawing/values.ts';
-import { Sheet } from '../drawing/sheet.ts';
+import { onSheet, type Sheet } from '../drawing/sheet.ts';
 import type { Snapshot } from '../drawing/snapshot.ts';
 import type { ConfigFacts } from './config-facts.ts';
 
@@ -47,7 +47,7 @@ function drawDecoding(sheet: Sheet, { encoded, decoded }: Value, how: string, bo
   sheet.say(isOpen ? `${encoded} → ?` : `${encoded} → ${decoded} (${how})`);
 }
 
-function drawEncoding(sheet: Sheet, world: World, facts: ConfigFacts, value: Value, air: number): Drawing {
+function drawEncoding(sheet: Sheet, world: World, facts: ConfigFacts, value: Value, air: number): void {
   const t = translate('dataView');
   const center = sheet.room.width / 2;
   const width = (Math.min(MAX_WIDTH, sheet.room.width - 8) - GAP) / 2;
@@ -74,7 +74,6 @@ function drawEncoding(sheet: Sheet, world: World, facts: ConfigFacts, value: Val
     sheet.say(name);
     drawPod(sheet, world, pod, own, { isOpen: true, draw });
   }
-  return sheet.finish();
 }
 
 /** This shows a Secret's value, so it's drawn only for a step that names the Secret, `kube-apiserver` and `kubectl`. */
@@ -87,6 +86,6 @@ export function encodingFigure(facts: ConfigFacts, { world, shown = [], offered 
   const value = { name, encoded: oneLine(encoded), decoded: isQuestion ? undefined : oneLine(decode(encoded)) };
   return {
     subject: `${facts.key} encoding`,
-    levels: [20, 0].map((air) => ({ draw: (room) => drawEncoding(new Sheet(room), world, facts, value, air) })),
+    levels: [20, 0].map((air) => ({ draw: onSheet((sheet) => drawEncoding(sheet, world, facts, value, air)) })),
   };
 }

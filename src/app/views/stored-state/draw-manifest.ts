@@ -1,11 +1,12 @@
 import { podStatusOf } from '../../../read-cluster/pod-status.ts';
 import { nodeNameOf } from '../../../read-cluster/pods.ts';
 import { translate } from '../../i18n/index.ts';
+import { gridCell, inset } from '../../kit/look/geometry.ts';
 import type { World } from '../../state/index.ts';
 import type { Figure, Level, Rect } from '../drawing/model.ts';
 import { across, ARROW, CARD, drawComponent, drawPod, HEADER_HEIGHT, NOTE } from '../drawing/parts.ts';
 import { objectTarget } from '../drawing/values.ts';
-import { Sheet } from '../drawing/sheet.ts';
+import { onSheet, type Sheet } from '../drawing/sheet.ts';
 import { drawHost, drawOpenPod, podTitleHeight } from './draw-parts.ts';
 import type { ManifestFacts, YamlLine } from './manifest-facts.ts';
 
@@ -85,8 +86,7 @@ function drawOnNode(sheet: Sheet, world: World, facts: ManifestFacts, box: Rect)
   const { pod } = facts;
   const node = nodeNameOf(pod);
   drawHost(sheet, world, node, box, node || translate('dataView')('manifest.noNode'));
-  const top = HEADER_HEIGHT + GAP;
-  const inner = { x: box.x + GAP, y: box.y + top, width: box.width - 2 * GAP, height: box.height - top - GAP };
+  const inner = inset({ ...box, y: box.y + HEADER_HEIGHT, height: box.height - HEADER_HEIGHT }, GAP);
   const statuses: readonly { readonly name: string; readonly state?: { readonly running?: object } }[] =
     pod.object['status']?.containerStatuses ?? [];
   const draw = (): void =>
@@ -103,12 +103,9 @@ function drawOnNode(sheet: Sheet, world: World, facts: ManifestFacts, box: Rect)
 }
 
 function drawTiles(sheet: Sheet, world: World, pods: ManifestFacts['others'], { x, y, width }: Rect): void {
-  const across = Math.floor(width / TILE_WIDTH);
-  const pitch = (width + 4) / across;
-  pods.forEach((pod, at) => {
-    const place = { x: x + (at % across) * pitch, y: y + Math.floor(at / across) * TILE_PITCH };
-    drawPod(sheet, world, pod, { ...place, width: pitch - 4, height: TILE_PITCH - 4 });
-  });
+  const columns = Math.floor(width / TILE_WIDTH);
+  const first = { x, y, width: (width + 4) / columns - 4, height: TILE_PITCH - 4 };
+  pods.forEach((pod, at) => drawPod(sheet, world, pod, gridCell(first, columns, 4, at)));
 }
 
 function drawManifest(sheet: Sheet, world: World, facts: ManifestFacts, isNarrow: boolean): void {
@@ -146,13 +143,11 @@ export function manifestFigure(facts: ManifestFacts, world: World): Figure {
   const level = (shown: ManifestFacts, isNarrow: boolean): Level => ({
     minWidth: isNarrow ? 0 : 680,
     counts: { least: 1, most: facts.others.length },
-    draw(room, count) {
-      const sheet = new Sheet(room);
+    draw: onSheet((sheet, count) => {
       sheet.omit('pods', facts.others.length - count);
       sheet.omit('details', facts.stored.length - shown.stored.length);
       drawManifest(sheet, world, { ...shown, others: facts.others.slice(0, count) }, isNarrow);
-      return sheet.finish();
-    },
+    }),
   });
   return {
     subject: facts.key,

@@ -1,11 +1,12 @@
 // The upper half of the Storage view: nodes in their zones, with the pods that use the claim.
 import { createdUs } from '../../../read-cluster/objects.ts';
 import { clockText, translate } from '../../i18n/index.ts';
-import { shortNames } from '../../kit/names/short-names.ts';
+import { gridCell } from '../../kit/look/geometry.ts';
 import type { World } from '../../state/index.ts';
 import type { Point, Rect } from '../drawing/model.ts';
 import { drawNode, HEADER_HEIGHT, NOTE } from '../drawing/parts.ts';
 import type { Sheet } from '../drawing/sheet.ts';
+import { keepFirst } from '../drawing/values.ts';
 import { describeFiles, drawFiles, drawOpenPod, filesHeight, linesOf, podTitleHeight } from './draw-parts.ts';
 import type { Folder, PodFacts, StorageFacts } from './storage-facts.ts';
 
@@ -23,10 +24,8 @@ export interface Slot {
 /** The pods come first, then the nodes with a cable, and then other nodes, which show where the disk could go. */
 export function slotsOf(world: World, { pods, cables, zones, isLarge }: StorageFacts, most: number): Slot[] {
   const zoneOf = (node: string): string => world.get('machines', node)?.zone ?? '';
-  const kept = pods.toSorted((a, b) => Number(a.deletedAtUs !== undefined) - Number(b.deletedAtUs !== undefined));
-  const slots: Slot[] = pods
-    .filter((pod) => kept.indexOf(pod) < most)
-    .map((pod) => ({ node: pod.node, zone: zoneOf(pod.node), pod }));
+  const kept = keepFirst(pods, most, ({ deletedAtUs }) => Number(deletedAtUs !== undefined));
+  const slots: Slot[] = kept.map((pod) => ({ node: pod.node, zone: zoneOf(pod.node), pod }));
   const add = (nodes: readonly string[], limit: number): void => {
     for (const node of nodes)
       if (slots.length < limit && !slots.some((slot) => slot.node === node)) slots.push({ node, zone: zoneOf(node) });
@@ -75,12 +74,8 @@ function drawPodWithFolders(sheet: Sheet, world: World, pod: PodFacts, box: Rect
   const [across, down] = isStacked ? [1, folders.length] : [folders.length, 1];
   const width = (box.width - 16 + GAP) / across - GAP;
   const height = (box.height - podTitleHeight(box.width) - 10 + GAP) / down - GAP;
-  const boxes = folders.map((_, at) => ({
-    x: box.x + 8 + (isStacked ? 0 : at * (width + GAP)),
-    y: box.y + podTitleHeight(box.width) + 2 + (isStacked ? at * (height + GAP) : 0),
-    width,
-    height,
-  }));
+  const first = { x: box.x + 8, y: box.y + podTitleHeight(box.width) + 2, width, height };
+  const boxes = folders.map((_, at) => gridCell(first, across, GAP, at));
   const status = isGone ? t('deletedAt', { time: clockText(deletedAtUs) }) : record.pod?.status;
   sheet.say(`${record.object.metadata.name}: ${status}, ${node || t('noNode')}.`);
   const draw = (): void => folders.forEach((folder, at) => drawFolder(sheet, folder, boxes[at]!, isGone, files));
@@ -113,7 +108,7 @@ export interface NodesDetail {
 export function nodeLabels(sheet: Sheet, names: readonly string[], width: number): (node: string) => string {
   const hosts = new Set(names.map((name) => name.split('.')[0]));
   const hostOf = (name: string): string => (hosts.size === new Set(names).size ? name.split('.')[0]! : name);
-  const labels = shortNames(names.map(hostOf), (text) => sheet.widthOf(text, { bold: true }) <= width);
+  const labels = sheet.shortNames(names.map(hostOf), width, { bold: true });
   return (node) => labels.get(hostOf(node))!;
 }
 

@@ -2,10 +2,10 @@ import { isPoweredOff } from '../../../read-cluster/nodes.ts';
 import { clockText, translate } from '../../i18n/index.ts';
 import { shortPodName } from '../../../read-cluster/pod-names.ts';
 import type { World } from '../../state/index.ts';
-import { rightOf } from '../../kit/look/geometry.ts';
+import { gridCell, inset, rightOf } from '../../kit/look/geometry.ts';
 import type { Figure, Level, LineStyle, Paint, Point, Rect } from '../drawing/model.ts';
-import { across, ARROW, CARD, down, drawPod, HEADER_HEIGHT, NOTE } from '../drawing/parts.ts';
-import { Sheet } from '../drawing/sheet.ts';
+import { across, ARROW, CARD, down, drawPod, HEADER_HEIGHT, LABEL, NOTE } from '../drawing/parts.ts';
+import { onSheet, type Sheet } from '../drawing/sheet.ts';
 import { objectTarget } from '../drawing/values.ts';
 import { drawNodes, nodeLabels, nodesHeight, slotsOf, type NodesDetail, type Slot } from './draw-nodes.ts';
 import { describeFiles, drawFiles, drawHeadline, drawHost, filesHeight, linesOf } from './draw-parts.ts';
@@ -50,12 +50,12 @@ function drawDocument(sheet: Sheet, kind: string, stored: Stored | undefined, de
     sheet.shape('document', box, object ? CARD : { stroke: 'ink-soft', dashed: true });
     if (box.height < DOCUMENT_HEIGHT) {
       sheet.text(name.replace(kind, kind.replace(/[a-z]/g, '')), { ...at, y: box.y + 2, bold: true });
-      sheet.text(status, { ...at, y: box.y + 19, size: 12, bold: true, paint });
+      sheet.text(status, { ...at, y: box.y + 19, ...LABEL, paint });
       return;
     }
     sheet.text(kind, { ...at, y: box.y + 5, ...NOTE });
     sheet.text(stored?.name ?? '', { ...at, y: box.y + 21, bold: true });
-    sheet.text(status, { ...at, y: box.y + 39, size: 12, bold: true, paint });
+    sheet.text(status, { ...at, y: box.y + 39, ...LABEL, paint });
     if (stored?.record) sheet.text(detail, { ...at, y: box.y + 55, ...NOTE });
   });
   sheet.say(`${name}: ${description}`);
@@ -159,19 +159,12 @@ function drawCables(
     const to = { x: Math.max(least, Math.min(most, from.x)), y: isAbove ? disk.y + disk.height - 3 : disk.y + 10 };
     const lane = top + (isAbove ? 4 : 26) + (isAbove ? 0 : 5) * (from.x < to.x ? drawn.length - 1 - at : at);
     const style = cableStyle(world, { node, state });
-    const points = [from, { x: from.x, y: lane }, { x: to.x, y: lane }, to];
+    const points = [from, ...across(lane, from.x, to.x), to];
     sheet.line(points, style);
     const label = t(`cable.${state}`, { time: clockText(atUs) });
-    const isLeft = isAbove || from.x + 8 + sheet.widthOf(label, { size: 12, bold: true }) > sheet.room.width;
+    const isLeft = isAbove || from.x + 8 + sheet.widthOf(label, LABEL) > sheet.room.width;
     const place = isLeft ? ({ x: from.x - 8, align: 'end' } as const) : { x: from.x + 8 };
-    sheet.text(label, {
-      ...place,
-      y: top + (isAbove ? 8 : 4),
-      size: 12,
-      bold: true,
-      paint: style.stroke,
-      maxWidth: 130,
-    });
+    sheet.text(label, { ...place, ...LABEL, y: top + (isAbove ? 8 : 4), paint: style.stroke, maxWidth: 130 });
     sheet.say(`${node}: ${label}`);
   });
 }
@@ -232,12 +225,7 @@ const drawSmall: Arrangement = (sheet, world, facts, { slots, files }, { top }) 
     const box = { x: 2, y: disk.y + at * 63, width, height: HEADER_HEIGHT + 4 + 28 * Math.max(1, pods.length) };
     drawHost(sheet, world, node, box, node === '' ? t('noNode') : labelOf(node));
     for (const [row, pod] of pods.entries()) {
-      drawClosedPod(sheet, world, pod, {
-        x: 6,
-        y: box.y + HEADER_HEIGHT + 4 + row * 28,
-        width: width - 8,
-        height: 24,
-      });
+      drawClosedPod(sheet, world, pod, inset({ ...box, y: box.y + HEADER_HEIGHT + 4 + row * 28, height: 24 }, 4, 0));
       sheet.omit('details', pod.folders.length);
     }
     const cable = facts.cables.find((one) => one.node === node);
@@ -251,7 +239,7 @@ const drawSmall: Arrangement = (sheet, world, facts, { slots, files }, { top }) 
       ],
       { ...style, curve: 'x' },
     );
-    const text = { x: width + 8, maxWidth: disk.x - width - 10, size: 12, bold: true, paint: style.stroke } as const;
+    const text = { x: width + 8, maxWidth: disk.x - width - 10, ...LABEL, paint: style.stroke } as const;
     sheet.paragraph(label, {
       ...text,
       y: at === 0 ? y - 4 - 16 * sheet.wrap(label, text.maxWidth, text).length : y + 4,
@@ -276,16 +264,9 @@ function drawRest(sheet: Sheet, world: World, note: string, pods: readonly PodFa
   const maxWidth = sheet.room.width - 8;
   const y = top + 8 + sheet.paragraph(note, { x: 4, y: top + 4, maxWidth, ...NOTE });
   const columns = Math.floor(maxWidth / 120);
-  const pitch = maxWidth / columns;
+  const first = { x: 4, y, width: maxWidth / columns - 4, height: 40 };
   sheet.say(note);
-  pods.forEach((pod, at) =>
-    drawClosedPod(sheet, world, pod, {
-      x: 4 + (at % columns) * pitch,
-      y: y + Math.floor(at / columns) * 44,
-      width: pitch - 4,
-      height: 40,
-    }),
-  );
+  pods.forEach((pod, at) => drawClosedPod(sheet, world, pod, gridCell(first, columns, 4, at)));
 }
 
 /** A claim: the pods that use it on their nodes, its volume, and its disk with as many files as fit. */
@@ -299,12 +280,11 @@ export function storageFigure(facts: StorageFacts, world: World): Figure {
   const level = (arrange: Arrangement, slots: readonly Slot[], kept: 'all' | 'zones' | 'least'): Level => ({
     minWidth: arrange === drawWide ? WIDE : 0,
     counts: { least: kept === 'least' ? 1 : 3, most },
-    draw(room, files) {
-      const sheet = new Sheet(room);
+    draw: onSheet((sheet, files) => {
       const top = drawHeadline(sheet, ...headlineOf(world, facts), arrange === drawWide ? 15 : 13);
       const others = facts.pods.filter((pod) => !slots.some((slot) => slot.pod === pod));
       const hasRest = kept === 'all' && (facts.isLarge || others.length > 0);
-      const span = { top, end: room.height * (hasRest ? 0.7 : 1) - 2 };
+      const span = { top, end: sheet.room.height * (hasRest ? 0.7 : 1) - 2 };
       const bottom = arrange(sheet, world, facts, { slots, files, hasZones: kept !== 'least' }, span);
       sheet.omit('files', onDisk - files);
       if (hasRest)
@@ -313,8 +293,7 @@ export function storageFigure(facts: StorageFacts, world: World): Figure {
         sheet.omit('pods', others.length);
         sheet.omit('details', Number(facts.isLarge));
       }
-      return sheet.finish();
-    },
+    }),
   });
   const [three, two] = [slotsOf(world, facts, 3), slotsOf(world, facts, 2)];
   const levels = [

@@ -1,13 +1,12 @@
 import { Ban } from 'lucide-react';
 import { conditionOf } from '../../../read-cluster/objects.ts';
 import { translate } from '../../i18n/index.ts';
-import { bottomOf, rightOf, splitColumns } from '../../kit/look/geometry.ts';
-import { shortNames } from '../../kit/names/short-names.ts';
+import { bottomOf, rightOf, splitColumns, sum } from '../../kit/look/geometry.ts';
 import type { World } from '../../state/index.ts';
 import { componentIcon } from '../../kit/look/component-icons.ts';
 import type { Figure, Level, Rect } from '../drawing/model.ts';
-import { across, drawComponent, drawNode, drawPod, HEADER_HEIGHT, NOTE } from '../drawing/parts.ts';
-import { Sheet } from '../drawing/sheet.ts';
+import { across, drawComponent, drawNode, drawPod, HEADER_HEIGHT, LABEL, NOTE } from '../drawing/parts.ts';
+import { onSheet, type Sheet } from '../drawing/sheet.ts';
 import type { Snapshot } from '../drawing/snapshot.ts';
 import { drawVersion } from './draw-version.ts';
 import { ownPodsOn, readVersions, type ControlPlane, type NodeVersions, type Part } from './facts.ts';
@@ -40,7 +39,7 @@ const TIGHT: Rows = [
   ['pods', 24],
 ];
 
-const heightOf = (rows: Rows): number => rows.reduce((sum, [, row]) => sum + row + GAP, HEADER_HEIGHT + GAP + 1);
+const heightOf = (rows: Rows): number => HEADER_HEIGHT + GAP + 1 + sum(rows.map(([, row]) => row + GAP));
 
 function stretched(rows: Rows, height: number): Rows {
   const spare = Math.max(0, Math.min(MAX_SPARE, Math.floor((height - heightOf(rows)) / rows.length)));
@@ -95,7 +94,7 @@ function drawSkew(sheet: Sheet, { name: node, skew }: NodeVersions, box: Rect): 
 function drawPods(sheet: Sheet, world: World, { name, pods, isCordoned }: NodeVersions, box: Rect): void {
   const t = translate('versionsView');
   const end = { x: box.x + box.width - 2, y: box.y + box.height / 2 - 8, align: 'end', size: 12 } as const;
-  const labelWidth = sheet.widthOf(t('cordoned'), { size: 12, bold: true }) + 4;
+  const labelWidth = sheet.widthOf(t('cordoned'), LABEL) + 4;
   const hasLabel = labelWidth + Math.min(MAX_PODS, pods.length) * POD_PITCH <= box.width;
   if (isCordoned && hasLabel) sheet.text(t('cordoned'), { ...end, bold: true, paint: 'wait' });
   else if (isCordoned) sheet.icon(Ban, { x: end.x - 14, y: end.y + 1 }, 14, 'wait');
@@ -113,7 +112,7 @@ function drawPending(sheet: Sheet, world: World, y: number): number {
   if (count === 0) return 0;
   const text = translate('versionsView')('pending', { count });
   sheet.say(text);
-  return sheet.text(text, { x: LABEL_WIDTH, y: y - 3, size: 12, bold: true, paint: 'wait' }).height;
+  return sheet.text(text, { x: LABEL_WIDTH, y: y - 3, ...LABEL, paint: 'wait' }).height;
 }
 
 /** Draws nodes as the columns of a table. Returns the lowest y. */
@@ -126,12 +125,10 @@ function drawNodes(
 ): number {
   const height = heightOf(rows);
   const xOf = (at: number): number => LABEL_WIDTH + at * (width + 4);
-  const names = shortNames(
-    nodes.map(({ name }) => name),
-    (text) => sheet.widthOf(text, { bold: true }) <= width - 30,
-  );
+  const names = nodes.map(({ name }) => name);
+  const labels = sheet.shortNames(names, width - 30, { bold: true });
   for (const [at, { name }] of nodes.entries())
-    drawNode(sheet, world, name, { x: xOf(at), y: top, width, height }, { label: names.get(name)! });
+    drawNode(sheet, world, name, { x: xOf(at), y: top, width, height }, { label: labels.get(name)! });
   let y = top + HEADER_HEIGHT + GAP;
   for (const [row, rowHeight] of rows) {
     const label = { x: LABEL_WIDTH - 5, y: y + rowHeight / 2 - 8, align: 'end', maxWidth: LABEL_WIDTH - 5 } as const;
@@ -162,8 +159,8 @@ export function versionsFigure(snapshot: Snapshot): Figure | undefined {
     );
   const level = (rows: Rows, least: number, planes = controlPlanes): Level => ({
     counts: { least, most: nodes.length },
-    draw(room, count) {
-      const sheet = new Sheet(room);
+    draw: onSheet((sheet, count) => {
+      const { room } = sheet;
       const shown = nodes.filter((node) => ranked.indexOf(node) < count);
       sheet.omit('nodes', nodes.length - count);
       sheet.omit('details', used(ROOMY).length - used(rows).length + controlPlanes.length - planes.length);
@@ -177,8 +174,7 @@ export function versionsFigure(snapshot: Snapshot): Figure | undefined {
       const tall = stretched(used(rows), (room.height - y) / lines - 6);
       for (let at = 0; at < count; at += columns)
         y = drawNodes(sheet, snapshot.world, shown.slice(at, at + columns), tall, { y, width }) + 6;
-      return sheet.finish();
-    },
+    }),
   });
   const hasProxy = snapshot.subjects.some((id) => id.endsWith('/kube-proxy'));
   const brief = TIGHT.filter(([row]) => row !== (hasProxy ? 'kubeadm' : 'kube-proxy') && row !== 'repository');
