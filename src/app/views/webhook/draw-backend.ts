@@ -5,12 +5,12 @@ import { splitObjectKey } from '../../../read-cluster/objects.ts';
 import { podStatusOf } from '../../../read-cluster/pod-status.ts';
 import { nodeNameOf } from '../../../read-cluster/pods.ts';
 import { translate } from '../../i18n/index.ts';
-import { bottomOf, centerOf } from '../../kit/look/geometry.ts';
+import { bottomOf, centerOf, inset } from '../../kit/look/geometry.ts';
 import type { Rect } from '../drawing/model.ts';
-import { drawNode, drawPod, HEADER_HEIGHT } from '../drawing/parts.ts';
+import { across, down, drawNode, drawPod, HEADER_HEIGHT, LABEL, NOTE } from '../drawing/parts.ts';
 import { objectTarget } from '../drawing/values.ts';
 import type { WebhookFacts } from './facts.ts';
-import { arrowOf, drawOutcome, GAP, NOTE, OUTCOME, type Outcome, type Scene } from './scene.ts';
+import { arrowOf, drawOutcome, GAP, type Outcome, type Scene } from './scene.ts';
 
 const SERVICE_HEIGHT = 40;
 const POD_HEIGHT = 38;
@@ -36,7 +36,7 @@ const slotHeight = ({ isTall }: Scene): number => (isTall ? 56 : POD_HEIGHT);
 
 /** The height above the Service, for the call's label. */
 const labelHeight = ({ sheet, facts, isWide }: Scene, width: number): number =>
-  isWide ? 18 : 20 + 16 * sheet.wrap(callOf(facts).text, width, OUTCOME).length;
+  isWide ? 18 : 20 + 16 * sheet.wrap(callOf(facts).text, width, LABEL).length;
 
 const stackHeight = (scene: Scene, pods: number): number =>
   pods * (podHeight(scene) + GAP) + (hasEmptySlot(scene.facts) ? slotHeight(scene) + GAP : 0) - GAP;
@@ -48,13 +48,7 @@ function drawCall(scene: Scene, fromX: number, service: Rect): void {
   const t = translate('webhookView');
   const { sheet, facts, isWide } = scene;
   const [outcome, { y }] = [callOf(facts), centerOf(service)];
-  sheet.line(
-    [
-      { x: fromX, y },
-      { x: service.x - 1, y },
-    ],
-    arrowOf(outcome.tone, facts.isDeadlocked),
-  );
+  sheet.line(across(y, fromX, service.x - 1), arrowOf(outcome.tone, facts.isDeadlocked));
   const line = isWide ? { x: fromX + 3, y, width: service.x - fromX - 10 } : service;
   const top = drawOutcome(scene, outcome, line);
   if (facts.lastCall)
@@ -103,12 +97,7 @@ function drawPodOnNode({ sheet, world, isTall }: Scene, pod: ObjectRecord, box: 
   if (!node) return drawPod(sheet, world, pod, box);
   if (!isTall) return drawPod(sheet, world, pod, box, { detail: status === 'Running' ? node : status, note: node });
   drawNode(sheet, world, node, box);
-  drawPod(sheet, world, pod, {
-    x: box.x + GAP,
-    y: box.y + HEADER_HEIGHT,
-    width: box.width - 2 * GAP,
-    height: POD_HEIGHT,
-  });
+  drawPod(sheet, world, pod, inset({ ...box, y: box.y + HEADER_HEIGHT, height: POD_HEIGHT }, GAP, 0));
 }
 
 /** The place of the pods that don't exist, with the number of nodes that could run them. */
@@ -136,13 +125,7 @@ export function drawBackend(scene: Scene, pods: readonly ObjectRecord[], column:
   if (pods.length === 0 && !hasEmptySlot(facts)) return bottomOf(service);
   const [{ x }, top] = [centerOf(column), bottomOf(service) + ARROW_LENGTH + spare / 3];
   const tone = facts.endpoints === 0 ? 'bad' : callOf(facts).tone;
-  sheet.line(
-    [
-      { x, y: bottomOf(service) },
-      { x, y: top - 1 },
-    ],
-    arrowOf(tone, facts.isDeadlocked),
-  );
+  sheet.line(down(x, bottomOf(service), top - 1), arrowOf(tone, facts.isDeadlocked));
   const yOf = (at: number): number => top + at * (podHeight(scene) + GAP);
   pods.forEach((pod, at) => drawPodOnNode(scene, pod, { ...column, y: yOf(at), height: podHeight(scene) }));
   if (hasEmptySlot(facts)) drawEmptySlot(scene, { ...column, y: yOf(pods.length), height: slotHeight(scene) });

@@ -6,10 +6,10 @@ import { translate } from '../../i18n/index.ts';
 import { bottomOf, centerOf, equal, rightOf, splitColumns } from '../../kit/look/geometry.ts';
 import { versionOf } from '../../kit/look/workload-colors.ts';
 import type { Rect } from '../drawing/model.ts';
-import { CARD } from '../drawing/parts.ts';
+import { across, CARD, LABEL, NOTE } from '../drawing/parts.ts';
 import { objectTarget } from '../drawing/values.ts';
 import type { Sender } from './facts.ts';
-import { arrowOf, drawOutcome, NOTE, OUTCOME, type Outcome, type Scene } from './scene.ts';
+import { arrowOf, drawOutcome, type Outcome, type Scene } from './scene.ts';
 
 const MAX_SLOTS = 10;
 const SLOTS_FROM_HEIGHT = 70;
@@ -59,13 +59,7 @@ export function drawSender(scene: Scene, sender: Sender, box: Rect, toX: number)
   const description = [detail, outcomeOf(request).text].filter(Boolean).join(', ');
   const isInDeadlock = facts.isDeadlocked && sender.isOwn;
   const middle = centerOf(box).y;
-  sheet.line(
-    [
-      { x: rightOf(box), y: middle },
-      { x: toX - 1, y: middle },
-    ],
-    arrowOf(outcome.tone, isInDeadlock),
-  );
+  sheet.line(across(middle, rightOf(box), toX - 1), arrowOf(outcome.tone, isInDeadlock));
   if (isWide) drawOutcome(scene, outcome, { x: rightOf(box) + 3, y: middle, width: toX - rightOf(box) - 8 });
   const target = workload && { target: objectTarget(id) };
   sheet.thing({ ...box, name, description, part: `webhook/from-${sender.name}`, ...target }, () => {
@@ -80,7 +74,7 @@ export function drawSender(scene: Scene, sender: Sender, box: Rect, toX: number)
     if (hasSlots)
       drawSlots(scene, sender, { x: line.x, y: next + (isWide ? 4 : 19), width: line.maxWidth, height: 22 });
     if (!isWide)
-      sheet.text(outcome.text, { ...line, y: next, ...(outcome.tone ? { ...OUTCOME, paint: outcome.tone } : NOTE) });
+      sheet.text(outcome.text, { ...line, y: next, ...(outcome.tone ? { ...LABEL, paint: outcome.tone } : NOTE) });
   });
   sheet.say(`${name}: ${description}`);
   const nodes = [...new Set(pods.map(nodeNameOf))].filter(Boolean).sort();

@@ -1,5 +1,6 @@
 import { translate } from '../../i18n/index.ts';
 import { requirementsOf, type Selector } from '../../../read-cluster/selectors.ts';
+import { sum } from '../../kit/look/geometry.ts';
 import { lineHeight } from '../drawing/measure.ts';
 import type { Font, Paint, Rect } from '../drawing/model.ts';
 import { drawComponent, HEADER_HEIGHT } from '../drawing/parts.ts';
@@ -48,7 +49,7 @@ function fieldsOf({ spec }: Webhook): Field[] {
 
 const padOf = ({ isWide }: Scene): number => (isWide ? 7 : 3);
 const headerOf = ({ isTall }: Scene): number => HEADER_HEIGHT + (isTall ? 4 : 0);
-const heightOf = (lines: readonly Line[]): number => lines.reduce((sum, line) => sum + lineHeight(line), 0);
+const heightOf = (lines: readonly Line[]): number => sum(lines.map(lineHeight));
 
 /** Breaks the webhook's fields into lines. With `isBrief`, each value gets one, and only the first and last fields stay. */
 export function planServer(scene: Scene, width: number, isBrief: boolean): ServerPlan {
@@ -85,7 +86,7 @@ export function drawServer(scene: Scene, { lines }: ServerPlan, box: Rect): void
   const { sheet, facts } = scene;
   const { webhook } = facts;
   const [pad, header] = [padOf(scene), headerOf(scene)];
-  drawComponent(sheet, 'kube-apiserver', box, { label: t('server') });
+  drawComponent(sheet, 'kube-apiserver', box);
   const page = { x: box.x + pad, y: box.y + header, width: box.width - 2 * pad, height: box.height - header - pad };
   const name = `${t(webhook.stage)} ${webhook.spec.name}`;
   const fields = fieldsOf(webhook).map((field) => `${field.name}: ${field.value}.`);

@@ -2,13 +2,14 @@ import { isActive } from '../../../read-cluster/pods.ts';
 import { translate } from '../../i18n/index.ts';
 import { bottomOf, centerOf, equal, rightOf, splitColumns, splitRows } from '../../kit/look/geometry.ts';
 import type { Drawing, Figure, Level, Point, Rect } from '../drawing/model.ts';
+import { across, NOTE } from '../drawing/parts.ts';
 import { Sheet } from '../drawing/sheet.ts';
 import type { Snapshot } from '../drawing/snapshot.ts';
 import { backendHeight, drawBackend } from './draw-backend.ts';
 import { drawSender } from './draw-sender.ts';
 import { drawServer, planServer } from './draw-server.ts';
 import { webhookFacts, type Sender } from './facts.ts';
-import { arrowOf, GAP, NOTE, type Scene } from './scene.ts';
+import { arrowOf, GAP, type Scene } from './scene.ts';
 
 /** The relative widths of the senders, their arrows, the API server, its call, and the Service. */
 const COLUMNS = { wide: [23, 17, 23.5, 15.5, 21], narrow: [31.5, 4, 33, 4, 27.5] } as const;
@@ -30,8 +31,8 @@ function drawOwnership({ sheet, facts }: Scene, owner: Sender, [from, to]: reado
     y: y - 8,
     align: 'center',
   });
-  sheet.line([from, { x: from.x, y }, { x: rightOf(label) + GAP, y }], { ...style, arrow: false });
-  sheet.line([{ x: label.x - GAP, y }, { x: to.x, y }, to], style);
+  sheet.line([from, ...across(y, from.x, rightOf(label) + GAP)], { ...style, arrow: false });
+  sheet.line([...across(y, label.x - GAP, to.x), to], style);
   sheet.say(t('ownedBy', { name }));
 }
 

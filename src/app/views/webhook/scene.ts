@@ -21,8 +21,6 @@ export interface Outcome {
 }
 
 export const GAP = 6;
-export const NOTE = { size: 12, paint: 'ink-soft' } as const;
-export const OUTCOME = { size: 12, bold: true } as const;
 
 /** The arrows of a deadlock are thicker, so that they read as one circle. */
 export const arrowOf = (tone: Outcome['tone'], isInDeadlock: boolean): LineStyle => ({
