@@ -241,17 +241,37 @@ test('thirty workloads keep their names, and a shared one has lines only if it i
   expect(callsIn(drawing)).toEqual(expect.arrayContaining(['edge-proxy storefront', 'storefront checkout']));
   expect(callsIn(drawing).filter((call) => / (feature-flags|telemetry-agent)$/.test(call))).toEqual([]);
   expect(drawing.sentences.join(' ')).toContain('Calls from basket to feature-flags');
-  for (const name of ['feature-flags', 'checkout', 'basket']) {
+  const ways = {
+    'feature-flags': ['users edge-proxy'],
+    checkout: ['users edge-proxy', 'edge-proxy storefront'],
+    'basket-cache': ['users edge-proxy', 'edge-proxy storefront', 'storefront basket'],
+  };
+  for (const [name, way] of Object.entries(ways)) {
     const highlighted = fit(app.figure(selecting(name)), laptop);
     const own = all.filter((call) => call.split(' ').includes(name));
-    expect(callsIn(highlighted, 'accent').sort()).toEqual(own.sort());
+    expect(callsIn(highlighted, 'accent').sort()).toEqual([...own, ...way].sort());
     expect(placesOf(highlighted)).toEqual(placesOf(drawing));
     expect([defectsOf(highlighted, laptop), cardsUnderLines(highlighted)]).toEqual([[], []]);
   }
+  const onPhone = fit(app.figure(selecting('checkout')), { ...rooms.phone, height: 480 });
+  const hidden = all.filter((call) => call.includes('checkout') && !callsIn(onPhone).includes(call));
+  expect(textsOf(onPhone).join()).toContain(`${hidden.length} arrows of checkout aren't shown.`);
   await app.kubectl('scale deployment feature-flags --replicas=0');
   await app.wait(20);
   expect(app.causes()).toEqual(['feature-flags']);
   expect(callsIn(fit(app.figure(), laptop), 'bad').some((call) => toFlags.includes(call))).toBe(true);
+});
+
+test('a node without power is named, and its workloads are not blamed. Their new pods keep their size', async () => {
+  const app = await startApp(STORE);
+  const sizes = () => [...new Set(itemsOf(fit(app.figure(), laptop), 'pod').map(({ width }) => width))];
+  const before = sizes();
+  await app.run({ type: 'fault', fault: 'power-off', target: 'node-2' });
+  await app.wait(60);
+  expect([app.graph().edges.some(({ state }) => state === 'failing'), app.causes()]).toEqual([true, []]);
+  expect(textsOf(fit(app.figure(), laptop)).join()).toContain('No power in node-2.');
+  await app.wait(340);
+  expect(sizes()).toEqual(before);
 });
 
 test("a pod that only waits for its init container isn't the cause", async () => {

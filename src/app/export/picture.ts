@@ -35,9 +35,9 @@ export async function pngOf(element: HTMLElement, key?: readonly string[]): Prom
   return canvas.convertToBlob();
 }
 
-/** What the stage shows now, as a file. */
+/** What the stage shows now, as a file. An application's diagram comes without the tabs and the users' strip. */
 export async function pictureOfStage(format: 'png' | 'svg'): Promise<Blob> {
-  if (format === 'svg')
-    return new Blob([await withTypefaces(svgOf(stageElement(), keyOfStage()))], { type: 'image/svg+xml' });
-  return pngOf(stageElement(), keyOfStage());
+  const element = stageElement().querySelector<HTMLElement>('.diagram') ?? stageElement();
+  if (format === 'png') return pngOf(element, keyOfStage());
+  return new Blob([await withTypefaces(svgOf(element, keyOfStage()))], { type: 'image/svg+xml' });
 }

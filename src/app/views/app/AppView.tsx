@@ -1,4 +1,4 @@
-import { useMemo, useState, type SyntheticEvent } from 'react';
+import { useMemo, useState, type HTMLAttributes, type SyntheticEvent } from 'react';
 import { useStore } from 'zustand';
 import { useLanguage, useTexts } from '../../i18n/index.ts';
 import { editBehavior } from '../../kit/stand-ins/edit-behavior.ts';
@@ -87,15 +87,31 @@ function ModeSwitch({ modes, mode, isByNode, onChange }: ModeSwitchProps) {
   );
 }
 
-/** The keys of the cards that are selected and highlighted. A pod stands for its workload. */
+/**
+ * The keys of the cards that are selected and highlighted. A pod stands for its workload. Escape, or a click on the
+ * background, clears both.
+ */
 function useFocus(graph: CallGraph | undefined) {
   const [pointed, setPointed] = useState<string>();
-  const chosen = useStore(useAppStore().selection, ({ selected }) => selected?.key);
+  const { selection } = useAppStore();
+  const chosen = useStore(selection, ({ selected }) => selected?.key);
   const cardOf = (key: string | undefined): string | undefined =>
     graph?.cards.find((card) => card.key === key || rowOf(card)?.pods.some((pod) => pod.key === key))?.key;
   const point = ({ target }: SyntheticEvent): void => setPointed(targetAt(target)?.target.key);
   const leave = (): void => setPointed(undefined);
-  const handlers = graph && { onPointerOver: point, onFocus: point, onPointerLeave: leave, onBlur: leave };
+  const clear = (): void => {
+    leave();
+    selection.getState().select(null);
+  };
+  const handlers: HTMLAttributes<HTMLElement> | undefined = graph && {
+    className: 'diagram',
+    onPointerOver: point,
+    onFocus: point,
+    onPointerLeave: leave,
+    onBlur: leave,
+    onKeyDown: ({ key }) => key === 'Escape' && clear(),
+    onClick: ({ target }) => (target as Element).closest('.diagram :is([aria-label], button)') ?? clear(),
+  };
   return { selected: cardOf(chosen), highlighted: cardOf(pointed) ?? cardOf(chosen), handlers };
 }
 

@@ -17,6 +17,8 @@ export const LANE = 7;
 const [USUAL_CARD, MAX_AIR] = [110, 28];
 /** How many times each rank is moved toward its neighbors, and how many times it's reordered. */
 const [SWEEPS, PASSES] = [12, 3];
+/** A crossing is as bad as a line of this length, in pixels. */
+const CROSSING = 200;
 const ROOT = 'root';
 
 export const isLane = (slot: string): boolean => slot.startsWith('lane ');
@@ -64,16 +66,24 @@ export function settle(one: Arrangement, breadthOf: (slot: string) => number, ex
   return centers;
 }
 
-/** Moves each slot in turn to the place in its rank where the lines are shortest. dagre counts only crossings. */
-function shorten(ranks: string[][], hops: readonly Link[]): void {
+/** Moves each slot in turn to the place in its rank where its lines are short and cross little. dagre ignores length. */
+function shorten(ranks: string[][], hops: readonly Link[], rankOf: ReadonlyMap<string, number>): void {
   const centers = new Map<string, number>();
   const pack = (slots: readonly string[]): void => {
     const breadths = slots.map((slot) => (isLane(slot) ? LANE : USUAL_CARD));
     slots.forEach((slot, at) => centers.set(slot, sum(breadths.slice(0, at)) + (breadths[at]! - sum(breadths)) / 2));
   };
-  const lengthWith = (slots: readonly string[]): number => {
+  const costOf = (slots: readonly string[]): number => {
     pack(slots);
-    return sum(hops.map(({ from, to }) => Math.abs(centers.get(from)! - centers.get(to)!)));
+    const own = hops.filter(({ from, to }) => slots.includes(from) || slots.includes(to));
+    const lines = own.map(({ from, to }) => {
+      const [near, far] = slots.includes(from) ? [from, to] : [to, from];
+      return { from, near: centers.get(near)!, far: centers.get(far)!, rank: rankOf.get(far) };
+    });
+    const crossings = lines.flatMap((a) =>
+      lines.filter((b) => a.from !== b.from && a.rank === b.rank && a.near < b.near && a.far > b.far),
+    );
+    return sum(lines.map(({ near, far }) => Math.abs(near - far))) + CROSSING * crossings.length;
   };
   ranks.forEach(pack);
   for (let pass = 0; pass < PASSES; pass++)
@@ -81,8 +91,8 @@ function shorten(ranks: string[][], hops: readonly Link[]): void {
       for (const slot of slots) {
         const others = ranks[rank]!.filter((one) => one !== slot);
         const orders = [ranks[rank]!, ...slots.map((_, at) => others.toSpliced(at, 0, slot))];
-        const lengths = orders.map(lengthWith);
-        pack((ranks[rank] = orders[lengths.indexOf(Math.min(...lengths))]!));
+        const costs = orders.map(costOf);
+        pack((ranks[rank] = orders[costs.indexOf(Math.min(...costs))]!));
       }
 }
 
@@ -104,6 +114,6 @@ export function arrange(unordered: Arrangement): Arrangement {
   layout(graph);
   const placeOf = (slot: string): number => (graph.node(slot) as { y: number }).y;
   const ranks = unordered.ranks.map((slots) => slots.toSorted((a, b) => placeOf(a) - placeOf(b)));
-  shorten(ranks, hops);
+  shorten(ranks, hops, rankOf);
   return { ...unordered, ranks };
 }

@@ -26,8 +26,9 @@ function locate(snapshot: Snapshot, edge: Edge, callee: Card, hasFailingCalls: b
   if (callee.type === 'router' && !callee.router.problem && hasFailingCalls) return 'calls';
   if (callee.type !== 'row') return 'callee';
   if (onlyWaits(callee.row)) return hasFailingCalls ? 'calls' : undefined;
-  if (isTroubled(callee.row))
-    return hasFailingCalls && !callee.row.pods.some(({ state }) => state === 'dead') ? 'calls' : 'callee';
+  // The cause is then a node, which isn't a card.
+  if (callee.row.pods.some(({ state }) => state === 'dead') && isTroubled(callee.row)) return undefined;
+  if (isTroubled(callee.row)) return hasFailingCalls ? 'calls' : 'callee';
   // A controller answers 502 itself when it is refused, and 504 when it gets no answer.
   const isRouted = isRouter(edge.from);
   const hasConnected = outcome === 'status' || outcome === 'timeout';

@@ -31,12 +31,12 @@ export function drawCardPods(painter: Painter, row: Row, area: Rect): void {
   const total = row.pods.length + row.disks.length;
   const canCount = area.width >= MIN_POD + GAP + COUNT_WIDTH;
   let side = area.height;
-  while (side > (canCount ? MIN_POD : MIN_POD / 3) && fitting(area.width, side) * fitting(area.height, side) < total)
-    side--;
+  while (side > MIN_POD && fitting(area.width, side) * fitting(area.height, side) < total) side--;
   const lines = fitting(area.height, side);
   const isCrowded = fitting(area.width, side) * lines < row.pods.length;
   const perLine = Math.max(1, fitting(area.width - (isCrowded && canCount ? COUNT_WIDTH : 0), side));
-  const troubledFirst = row.pods.toSorted((a, b) => Number(a.state === 'ok') - Number(b.state === 'ok'));
+  const rankOf = ({ state, status }: PodFacts): number => (status === 'Terminating' ? 2 : Number(state === 'ok'));
+  const troubledFirst = row.pods.toSorted((a, b) => rankOf(a) - rankOf(b));
   const pods = isCrowded ? troubledFirst.slice(0, perLine * lines) : row.pods;
   const top = area.y + (area.height + GAP - Math.min(lines, Math.ceil(total / perLine)) * (side + GAP)) / 2;
   const boxAt = (at: number): Rect => ({

@@ -3,7 +3,7 @@ import { describeLoad } from '../../../kit/components/load-text.ts';
 import { percentOf } from '../../../state/queries/traffic.ts';
 import { shortNames } from '../../../kit/names/short-names.ts';
 import { centerOf, inset, rightOf, type Rect, type Size } from '../../../kit/look/geometry.ts';
-import { CARD, NOTE } from '../../drawing/parts.ts';
+import { CARD, LABEL, NOTE } from '../../drawing/parts.ts';
 import { objectTarget } from '../../drawing/values.ts';
 import { BUTTON, describeRow, drawButtons } from '../draw-row.ts';
 import { describeRouter, drawRouter } from '../draw-traffic.ts';
@@ -11,8 +11,6 @@ import { drawCardPods } from './draw-card-pods.ts';
 import { rowOf, touches, type Card } from './model.ts';
 import { podsWidth, sidePadding, type CardSize } from './sizes.ts';
 import { statusOf, type GraphPainter } from './words.ts';
-
-const SMALL = { size: 12, bold: true } as const;
 
 export function titleOf(card: Card): string {
   const kind = card.type === 'router' ? card.router.kind : card.type === 'missing' ? 'Service' : rowOf(card)?.kind;
@@ -53,7 +51,7 @@ function drawStatus(painter: GraphPainter, card: Card, { x, y, width }: Rect, la
   const { tone, texts } = statusOf(painter, card);
   const cpu = card.type === 'row' && card.load && `CPU ${percentOf(card.load)}%`;
   const busy = cpu ? [...texts.map((text) => `${text}, ${cpu}`), ...(tone === 'ok' ? [cpu] : [])] : [];
-  const fonts = [{ size: largest, bold: true }, SMALL, { size: 12 }] as const;
+  const fonts = [{ size: largest, bold: true }, LABEL, { size: 12 }] as const;
   const forms = [...busy, ...texts].flatMap((text) => fonts.map((font) => ({ text, font })));
   const { text, font } = forms.find((form) => sheet.widthOf(form.text, form.font) <= width) ?? forms.at(-1)!;
   const paint = graph.causes.includes(card.key) ? 'bad' : tone === 'done' || tone === 'ok' ? 'ink-soft' : tone;
@@ -90,13 +88,13 @@ function drawFlatContent(painter: GraphPainter, card: Card, inner: Rect, size: C
 }
 
 export function drawCard(painter: GraphPainter, card: Card, box: Rect, size: CardSize): void {
-  const { sheet, world, graph, focus } = painter;
+  const { sheet, world, graph, traced } = painter;
   if (card.type === 'users') return drawUsers(painter, box);
   if (card.type === 'router') return drawRouter(painter, card.router, box, labelOf(painter, card, box.width - 12, 13));
   const tone = graph.causes.includes(card.key) ? 'bad' : statusOf(painter, card).tone;
   const row = rowOf(card);
   const target = world.object(card.key) && { target: objectTarget(card.key) };
-  const isLinked = graph.edges.some((edge) => touches(edge, card.key) && touches(edge, focus.highlighted));
+  const isLinked = traced.some((edge) => touches(edge, card.key));
   const thing = { ...box, name: titleOf(card), description: describeCard(painter, card), ...target };
   // A tooltip would hide the lines that pointing highlights, so the legend describes a workload.
   sheet.thing({ ...thing, hasTooltip: !row }, () => {
@@ -111,11 +109,11 @@ export function drawCard(painter: GraphPainter, card: Card, box: Rect, size: Car
 }
 
 export const causeMarkSize = ({ sheet, t }: GraphPainter): Size => ({
-  width: sheet.widthOf(t('calls.cause'), SMALL) + 14,
+  width: sheet.widthOf(t('calls.cause'), LABEL) + 14,
   height: 17,
 });
 
 export function drawCauseMark({ sheet, t }: GraphPainter, box: Rect): void {
   sheet.shape('pill', box, { fill: 'bad' });
-  sheet.text(t('calls.cause'), { x: box.x + 7, y: box.y, paint: 'card', ...SMALL });
+  sheet.text(t('calls.cause'), { x: box.x + 7, y: box.y, paint: 'card', ...LABEL });
 }

@@ -18,9 +18,9 @@ export interface EdgeOptions {
   readonly hasDashes: boolean;
 }
 
-function paintOf({ focus }: GraphPainter, edge: Edge): Paint {
+function paintOf({ focus, traced }: GraphPainter, edge: Edge): Paint {
   if (fails(edge)) return 'bad';
-  if (touches(edge, focus.highlighted)) return 'accent';
+  if (traced.includes(edge)) return 'accent';
   return edge.state === 'idle' || focus.highlighted ? 'edge-strong' : 'done-fill';
 }
 
@@ -47,9 +47,9 @@ function labelOf(painter: GraphPainter, edge: Edge, { paths, placer, fontSize }:
 
 /** Draws the lines, and then each edge's label or handle, which explains it and selects its caller. */
 export function drawEdges(painter: GraphPainter, edges: readonly Edge[], options: EdgeOptions): void {
-  const { sheet, graph, actions, focus } = painter;
+  const { sheet, graph, actions, focus, traced } = painter;
   const isCause = (edge: Edge): boolean => graph.causes.includes(idOf(edge));
-  const isStressed = (edge: Edge): boolean => fails(edge) || touches(edge, focus.highlighted);
+  const isStressed = (edge: Edge): boolean => fails(edge) || traced.includes(edge);
   const weightOf = (edge: Edge): number =>
     [isCause(edge), fails(edge), isStressed(edge), edge.state !== 'idle'].filter(Boolean).length;
   const ranked = edges.toSorted((a, b) => weightOf(b) - weightOf(a));

@@ -1,3 +1,4 @@
+import { nodeNameOf } from '../../../../read-cluster/pods.ts';
 import { bottomOf, centerOf } from '../../../kit/look/geometry.ts';
 import type { Drawing } from '../../drawing/model.ts';
 import { NOTE } from '../../drawing/parts.ts';
@@ -38,22 +39,39 @@ const guessesOf = ({ graph }: GraphPainter): string[] =>
 const hasDashes = (painter: GraphPainter): boolean =>
   guessesOf(painter).length <= Math.max(4, painter.graph.edges.length / 2);
 
-/** The line under the picture. It describes the highlighted card, or a cause whose card is too small to say it. */
-function legendOf(painter: GraphPainter, { size, shown }: Detail): string {
-  const { sheet, t, graph, focus } = painter;
-  const cause = size.lines === 1 ? shown.find(({ key }) => graph.causes.includes(key)) : undefined;
-  const card = shown.find(({ key }) => key === focus.highlighted) ?? cause;
-  if (card) return `${titleOf(card)}: ${describeCard(painter, card)}`;
+/** What the line under the picture says first: about the highlighted card, or a cause that no card has room to say. */
+function newsOf(painter: GraphPainter, { size, shown }: Detail): string[] {
+  const { t, world, graph, focus } = painter;
+  const describe = (card: Card): string => `${titleOf(card)}: ${describeCard(painter, card)}.`;
+  const highlighted = shown.find(({ key }) => key === focus.highlighted);
+  const isHidden = (edge: Edge): boolean => shown.filter(({ key }) => touches(edge, key)).length < 2;
+  const count = graph.edges.filter(
+    (edge) => edge.from !== edge.to && touches(edge, highlighted?.key) && isHidden(edge),
+  ).length;
+  if (highlighted)
+    return count > 0 ? [t('calls.legend.hidden', { count, name: highlighted.name })] : [describe(highlighted)];
+  const dead = graph.cards.flatMap((card) => rowOf(card)?.pods ?? []).filter(({ state }) => state === 'dead');
+  const nodes = new Set(dead.map(({ key }) => nodeNameOf(world.object(key)!)));
+  const causes = size.lines === 1 ? shown.filter(({ key }) => graph.causes.includes(key)) : [];
+  return [
+    ...(nodes.size > 0 ? [t('headline.off', { names: [...nodes].sort().join(', ') })] : []),
+    ...causes.map(describe),
+  ];
+}
+
+/** The line under the picture, with as many of its parts as fit. */
+function legendOf(painter: GraphPainter, detail: Detail): string {
+  const { sheet, t, graph } = painter;
   const guesses = guessesOf(painter);
   const values = { source: guesses[0] };
   const how = hasDashes(painter) ? 'dashed' : 'guessed';
   const fits = (text: string): boolean => sheet.widthOf(text, NOTE) <= sheet.room.width - 8;
   const long = t(`calls.legend.${how}.long`, values);
   const parts = [
+    ...newsOf(painter, detail),
     guesses.length === 0 ? t('calls.legend.arrows') : fits(long) ? long : t(`calls.legend.${how}.short`, values),
     graph.edges.some(({ state }) => state === 'idle') && t('calls.legend.idle'),
-    shown.some((one) => one.type === 'row' && one.isStandIn) && t('calls.legend.standIn'),
-    t('calls.legend.select'),
+    detail.shown.some((one) => one.type === 'row' && one.isStandIn) && t('calls.legend.standIn'),
   ].filter((part) => part !== false);
   return parts.reduce((line, part) => (fits(`${line} ${part}`) ? `${line} ${part}` : line));
 }
@@ -89,9 +107,12 @@ function planShelves(painter: GraphPainter, main: CardSize, aside: readonly Card
   };
   const callersOf = ({ key }: Card): number =>
     shared.hubs.includes(key) ? graph.edges.filter(({ from, to }) => to === key && from !== key).length : 0;
+  // A hub's note says why it's there.
+  const noteOf = (card: Card): string =>
+    rowOf(card)?.kind === 'DaemonSet' ? 'DaemonSet' : t('calls.callers', { count: callersOf(card) });
   const noted = aside
     .toSorted((a, b) => callersOf(b) - callersOf(a))
-    .map((card) => ({ card, ...(callersOf(card) > 0 && { note: t('calls.callers', { count: callersOf(card) }) }) }));
+    .map((card) => ({ card, ...(callersOf(card) > 0 && { note: noteOf(card) }) }));
   const first = fill(aside.length > 0 ? [{ note: t('calls.shared') }, ...noted] : [], 0, CHANNEL);
   const sharedHeight = Math.max(0, ...first.map(({ box }) => bottomOf(box) + 5));
   const isTitled = alone.length > 0 && !graph.edges.some((edge) => alone.some(({ key }) => touches(edge, key)));
@@ -102,7 +123,7 @@ function planShelves(painter: GraphPainter, main: CardSize, aside: readonly Card
 }
 
 export function drawCalls(painter: GraphPainter, detail: Detail): Drawing {
-  const { sheet, graph, focus, shared } = painter;
+  const { sheet, graph, traced, shared } = painter;
   const { axis, size, shown } = detail;
   const { width, height, measure } = sheet.room;
   const keys = new Set(shown.map(({ key }) => key));
@@ -146,9 +167,7 @@ export function drawCalls(painter: GraphPainter, detail: Detail): Drawing {
   // A line between a hub and the graph is drawn only if it's asked for, or if it fails.
   const isOnShelf = ({ from, to }: Edge): boolean =>
     !layout.boxes.has(from) && !layout.boxes.has(to) && shared.hubs.includes(from) !== shared.hubs.includes(to);
-  const drawn = edges.filter(
-    (edge) => main.includes(edge) || isOnShelf(edge) || touches(edge, focus.highlighted) || fails(edge),
-  );
+  const drawn = edges.filter((edge) => main.includes(edge) || isOnShelf(edge) || traced.includes(edge) || fails(edge));
   const paths = new Map(
     drawn.map((edge) => [idOf(edge), layout.paths.get(idOf(edge)) ?? pathAside(edge, boxes, bottom, axis)]),
   );

@@ -9,7 +9,7 @@ const MIN_CALLERS = 6;
 /** A graph with this many links is crowded. */
 const CROWDED = 24;
 /** The width that is kept free at the left for the lines to the shared row, and the height above each of its lines. */
-export const [GUTTER, CHANNEL] = [8, 26];
+export const [GUTTER, CHANNEL] = [12, 28];
 /** How much of that height is outside the row's background. */
 export const BAND_GAP = 7;
 
@@ -59,16 +59,19 @@ export function shelve(widths: readonly number[], area: Rect, above: number): Re
  * card's rank, the gutter if it has to, and the channel over the shared row.
  */
 export function pathAside({ from, to }: Link, boxes: ReadonlyMap<string, Rect>, top: number, axis: 'x' | 'y'): Point[] {
-  const [channel, gutter] = [top + CHANNEL / 2, GUTTER / 3];
+  // Lines that leave the shared row run beside those that arrive, so that the two don't look like one.
+  const side = boxes.get(from)!.y > top ? 1 : -1;
+  const [drop, gutter] = [CHANNEL / 2 - 2.5 * side, GUTTER / 2 - 1 + 3 * side];
+  const channel = top + CHANNEL - drop;
   const toChannel = (box: Rect, stub: number): Point[] => {
-    const { x, y } = centerOf(box);
+    const [x, y] = [centerOf(box).x + 6 * side, centerOf(box).y];
     const [right, bottom] = [rightOf(box), bottomOf(box)];
     const byGutter = (level: number): Point[] => [{ x, y: level }, ...down(gutter, level, channel)];
-    if (box.y > top + CHANNEL) return [{ x, y: box.y }, ...byGutter(box.y - CHANNEL / 2)];
+    if (box.y > top + CHANNEL) return [{ x, y: box.y }, ...byGutter(box.y - drop)];
     if (box.y > top) return down(x, box.y, channel);
     if (axis === 'x') return [{ x: right, y }, ...down(right + stub, y, channel)];
     const isLowest = [...boxes.values()].every((other) => other.y <= box.y || other.y > top);
     return [{ x, y: bottom }, ...(isLowest ? [{ x, y: channel }] : byGutter(bottom + stub))];
   };
-  return [...toChannel(boxes.get(from)!, 4), ...toChannel(boxes.get(to)!, 11).reverse()];
+  return [...toChannel(boxes.get(from)!, 5), ...toChannel(boxes.get(to)!, 11).reverse()];
 }

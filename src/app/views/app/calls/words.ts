@@ -19,6 +19,8 @@ export interface GraphPainter extends Painter {
   readonly prefix: string;
   readonly shared: Shared;
   readonly focus: Focus;
+  /** The highlighted card's edges, and the shortest way to it from the users. */
+  readonly traced: readonly Edge[];
 }
 
 export interface Status {

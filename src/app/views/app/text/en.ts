@@ -58,8 +58,8 @@ export const appView = {
     },
     guess: 'Guessed from {{source}}. Select it to change it.',
     shared: 'Shared',
-    callers_one: '{{count}} caller',
-    callers_other: '{{count}} callers',
+    callers_one: '{{count}} known caller',
+    callers_other: '{{count}} known callers',
     legend: {
       arrows: 'Arrows are calls.',
       dashed: {
@@ -67,12 +67,13 @@ export const appView = {
         short: 'Dashed: a guess. Select one to change it.',
       },
       guessed: {
-        long: 'Arrows are calls, mostly guessed from settings such as {{source}}.',
+        long: 'Arrows are calls, mostly guessed from settings such as {{source}}. Some may be missing.',
         short: 'Arrows are calls, mostly guessed.',
       },
       idle: 'Pale: no recent calls.',
       standIn: 'Pods with a marked corner run stand-ins.',
-      select: 'Select a workload to follow its calls.',
+      hidden_one: "{{count}} arrow of {{name}} isn't shown.",
+      hidden_other: "{{count}} arrows of {{name}} aren't shown.",
     },
   },
   columns: { services: 'Services', workloads: 'Workloads' },

@@ -61,8 +61,8 @@ export const appView: Translation<typeof en> = {
     },
     guess: '{{source}}에서 추정한 호출입니다. 바꾸려면 선택하세요.',
     shared: '공용',
-    callers_one: '{{count}}곳에서 호출',
-    callers_other: '{{count}}곳에서 호출',
+    callers_one: '알려진 호출 {{count}}곳',
+    callers_other: '알려진 호출 {{count}}곳',
     legend: {
       arrows: '화살표는 호출입니다.',
       dashed: {
@@ -70,12 +70,13 @@ export const appView: Translation<typeof en> = {
         short: '점선: 추정한 호출입니다. 바꾸려면 선택하세요.',
       },
       guessed: {
-        long: '화살표는 호출이며, 대부분 {{source}} 같은 설정에서 추정했습니다.',
+        long: '화살표는 호출이며, 대부분 {{source}} 같은 설정에서 추정했습니다. 빠진 호출이 있을 수 있습니다.',
         short: '화살표는 호출이며, 대부분 추정했습니다.',
       },
       idle: '옅은 선: 최근 호출 없음.',
       standIn: '모서리에 표시가 있는 파드는 모의 프로그램을 실행합니다.',
-      select: '워크로드를 선택하면 그 호출이 강조됩니다.',
+      hidden_one: '{{name}}의 화살표 {{count}}개는 표시되지 않았습니다.',
+      hidden_other: '{{name}}의 화살표 {{count}}개는 표시되지 않았습니다.',
     },
   },
   columns: { services: '서비스', workloads: '워크로드' },
