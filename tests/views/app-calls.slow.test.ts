@@ -266,10 +266,12 @@ test('a node without power is named, and its workloads are not blamed. Their new
   const app = await startApp(STORE);
   const sizes = () => [...new Set(itemsOf(fit(app.figure(), laptop), 'pod').map(({ width }) => width))];
   const before = sizes();
+  const places = placesOf(fit(app.figure(), laptop));
   await app.run({ type: 'fault', fault: 'power-off', target: 'node-2' });
   await app.wait(60);
   expect([app.graph().edges.some(({ state }) => state === 'failing'), app.causes()]).toEqual([true, []]);
   expect(textsOf(fit(app.figure(), laptop)).join()).toContain('No power in node-2.');
+  expect(placesOf(fit(app.figure(), laptop))).toEqual(places);
   await app.wait(340);
   expect(sizes()).toEqual(before);
 });

@@ -1,7 +1,7 @@
 import { svgOf } from './svg/svg-of.ts';
 import { withTypefaces } from './svg/typefaces.ts';
 
-const PNG_SCALE = 2;
+const [PNG_SCALE, DIAGRAM_MARGIN] = [2, 16];
 
 /** The stage, or the Explore view if that is shown instead. */
 export const stageElement = (): HTMLElement => document.querySelector<HTMLElement>('.stage, .explore')!;
@@ -21,15 +21,15 @@ export function textOfStage(): string {
 }
 
 /** What an element shows now, as an image that can be drawn on a canvas at any size. */
-export async function imageOf(element: HTMLElement, key?: readonly string[]): Promise<HTMLImageElement> {
+export async function imageOf(...subject: Parameters<typeof svgOf>): Promise<HTMLImageElement> {
   const image = new Image();
-  image.src = `data:image/svg+xml,${encodeURIComponent(await withTypefaces(svgOf(element, key)))}`;
+  image.src = `data:image/svg+xml,${encodeURIComponent(await withTypefaces(svgOf(...subject)))}`;
   await image.decode();
   return image;
 }
 
-export async function pngOf(element: HTMLElement, key?: readonly string[]): Promise<Blob> {
-  const image = await imageOf(element, key);
+export async function pngOf(...subject: Parameters<typeof svgOf>): Promise<Blob> {
+  const image = await imageOf(...subject);
   const canvas = new OffscreenCanvas(image.width * PNG_SCALE, image.height * PNG_SCALE);
   canvas.getContext('2d')!.drawImage(image, 0, 0, canvas.width, canvas.height);
   return canvas.convertToBlob();
@@ -37,7 +37,8 @@ export async function pngOf(element: HTMLElement, key?: readonly string[]): Prom
 
 /** What the stage shows now, as a file. An application's diagram comes without the tabs and the users' strip. */
 export async function pictureOfStage(format: 'png' | 'svg'): Promise<Blob> {
-  const element = stageElement().querySelector<HTMLElement>('.diagram') ?? stageElement();
-  if (format === 'png') return pngOf(element, keyOfStage());
-  return new Blob([await withTypefaces(svgOf(element, keyOfStage()))], { type: 'image/svg+xml' });
+  const diagram = stageElement().querySelector<HTMLElement>('.diagram');
+  const subject = [diagram ?? stageElement(), keyOfStage(), diagram ? DIAGRAM_MARGIN : 0] as const;
+  if (format === 'png') return pngOf(...subject);
+  return new Blob([await withTypefaces(svgOf(...subject))], { type: 'image/svg+xml' });
 }

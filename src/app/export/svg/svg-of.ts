@@ -27,9 +27,9 @@ interface Place {
 
 /**
  * Converts what an element shows to an SVG of plain shapes and text, which doesn't need a browser to open. The
- * paragraphs of `key` are written under it.
+ * paragraphs of `key` are written under it, and `margin` pixels of background are added on each side.
  */
-export function svgOf(root: HTMLElement, key: readonly string[] = []): string {
+export function svgOf(root: HTMLElement, key: readonly string[] = [], margin = 0): string {
   const { x, y, width, height: top } = root.getBoundingClientRect();
   const drawing = new Drawing();
   const toLocal = new DOMMatrix().translate(-x, -y);
@@ -38,11 +38,12 @@ export function svgOf(root: HTMLElement, key: readonly string[] = []): string {
   const { markup: legend, bottom: height } = drawKey(drawing, key, getComputedStyle(root), { top, width });
   const background = drawing.paint('fill', getComputedStyle(root).getPropertyValue('--ground'));
   const namespaces = { xmlns: 'http://www.w3.org/2000/svg', 'xmlns:xlink': 'http://www.w3.org/1999/xlink' };
+  const size = { width: width + 2 * margin, height: height + 2 * margin };
   return tag(
     'svg',
-    { ...namespaces, width, height, viewBox: `0 0 ${width} ${height}` },
+    { ...namespaces, ...size, viewBox: `${-margin} ${-margin} ${size.width} ${size.height}` },
     tag('defs', {}, drawing.definitions.join('')) +
-      tag('rect', { width, height, ...background }) +
+      tag('rect', { x: -margin, y: -margin, ...size, ...background }) +
       joinTextRuns(content) +
       legend,
   );

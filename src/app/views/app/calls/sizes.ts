@@ -60,7 +60,10 @@ export const sidePadding = ({ padding }: CardSize): number => Math.max(7, paddin
 /** The width that a card keeps for its pods beside its name. It follows the desired pods, so a restart moves nothing. */
 export function podsWidth(card: Card, { lines, pod }: CardSize): number {
   const row = rowOf(card);
-  return !row || lines === 3 ? 0 : clamp(row.desired + row.disks.length, 1, PODS_BESIDE) * (pod + 3) + 4;
+  if (!row || lines === 3) return 0;
+  // A DaemonSet keeps its pod on an unreachable node, but doesn't count it as desired.
+  const count = Math.max(row.desired, row.kind === 'DaemonSet' ? row.pods.length : 0);
+  return clamp(count + row.disks.length, 1, PODS_BESIDE) * (pod + 3) + 4;
 }
 
 /** Measures the cards with their whole names. The users stand upright in a layout from left to right. */
