@@ -167,7 +167,8 @@ interface Held {
   readonly durationUs: number;
 }
 
-function leaseOf(world: World, component: string): Held | undefined {
+/** A component's leader Lease, if it's held. `holder` is a machine's name, `_` and an ID. */
+export function leaseOf(world: World, component: string): Held | undefined {
   const spec = world.object(`leases/kube-system/${component}`)?.object['spec'];
   if (!spec?.holderIdentity) return undefined;
   return {

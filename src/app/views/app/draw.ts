@@ -126,7 +126,9 @@ export function drawApp(facts: AppFacts, world: World, room: Room, actions: AppA
   });
   plan.namespaces.forEach((planned, at) => drawRouters(context, users, planned, bodies[at]!, boxes));
   if (users)
-    sheet.say(`${t('users')}: ${t('usersDescription', { count: users.rate, failed: users.failedLastMinute })}`);
+    sheet.say(
+      `${t('users')}: ${translate('stage')('traffic.description', { count: users.rate, failed: users.failedLastMinute })}`,
+    );
   if (users && !detail.isNarrow) drawUsers(context, users, [top, y - NAMESPACE_GAP], boxes);
   return sheet.finish();
 }

@@ -1,4 +1,6 @@
 import { Crown, Database } from 'lucide-react';
+import { SECOND_US } from '../../../protocol/time.ts';
+import { leaseOf } from '../../../read-cluster/outage.ts';
 import { translate } from '../../i18n/index.ts';
 import { hasLostLease } from '../../kit/failures/lost-lease.ts';
 import { componentIcon } from '../../kit/look/component-icons.ts';
@@ -7,7 +9,7 @@ import type { Paint, Point, Rect } from '../drawing/model.ts';
 import { ARROW, down, drawButton, drawComponent, drawNode, HEADER_HEIGHT, NOTE } from '../drawing/parts.ts';
 import type { Sheet } from '../drawing/sheet.ts';
 import type { Snapshot } from '../drawing/snapshot.ts';
-import { conditionOf, isUp, leaseOf, type Etcd, type Member } from './members.ts';
+import { conditionOf, isUp, type Etcd, type Member } from './members.ts';
 
 const PAINTS: Readonly<Record<Member['state'], Paint>> = {
   leader: 'accent',
@@ -137,8 +139,9 @@ function statusOf({ world, marks, atUs }: Snapshot, etcd: Etcd, machine: string,
   const actor = world.get('actors', `${machine}/${component}`);
   const condition = conditionOf(world, machine, actor);
   if (condition === 'stopped' && hasLostLease(actor, marks)) return [t('member.lostLease'), 'wait'];
-  const lease = leaseOf(world, component, atUs);
-  const seconds = lease?.holder === machine ? lease.seconds : undefined;
+  const lease = leaseOf(world, component);
+  const holds = lease?.holder.split('_')[0] === machine;
+  const seconds = holds ? Math.ceil((lease.renewedUs + lease.durationUs - atUs) / SECOND_US) : undefined;
   if (condition !== 'running')
     return [seconds !== undefined && seconds > 0 ? t('member.lease', { seconds }) : t(`member.${condition}`), 'bad'];
   if (component === 'kube-apiserver')
@@ -167,7 +170,7 @@ function drawMachine(sheet: Sheet, snapshot: Snapshot, etcd: Etcd, machine: stri
 /** Draws `count` control plane machines with their components, the leaders' among them. Returns their bottom. */
 export function drawLeaders(sheet: Sheet, snapshot: Snapshot, etcd: Etcd, top: number, count: number): number {
   const all = snapshot.world.machinesByRole.keys('control-plane').toSorted();
-  const holders = COMPONENTS.flatMap((component) => leaseOf(snapshot.world, component, snapshot.atUs)?.holder ?? []);
+  const holders = COMPONENTS.flatMap((component) => leaseOf(snapshot.world, component)?.holder.split('_')[0] ?? []);
   const wanted = [...(snapshot.offered ?? []).map((id) => id.split('/')[0]!), ...holders];
   const machines = [...new Set([...wanted.filter((name) => all.includes(name)), ...all])].slice(0, count).sort();
   sheet.omit('nodes', all.length - machines.length);

@@ -1,5 +1,4 @@
 import { inspectionOf, type ActorRecord, type EtcdInspection } from '../../../protocol/index.ts';
-import { parseTime, SECOND_US } from '../../../protocol/time.ts';
 import { isPoweredOff } from '../../../read-cluster/nodes.ts';
 import type { World } from '../../state/index.ts';
 import { instancesOf } from './request.ts';
@@ -48,16 +47,4 @@ export function etcdOf(world: World): Etcd {
   const needed = Math.floor(total / 2) + 1;
   const hasLeader = members.some(({ state }) => state === 'leader');
   return { members, store, up, total, needed, quorum: up < needed ? 'lost' : hasLeader ? 'held' : 'electing' };
-}
-
-/** The machine that holds a component's leader Lease, and the seconds until the Lease expires unless it's renewed. */
-export function leaseOf(
-  world: World,
-  component: string,
-  atUs: number,
-): { holder: string; seconds: number } | undefined {
-  const spec = world.object(`leases/kube-system/${component}`)?.object['spec'];
-  if (!spec?.holderIdentity) return undefined;
-  const seconds = Math.ceil(spec.leaseDurationSeconds - (atUs - parseTime(spec.renewTime)) / SECOND_US);
-  return { holder: String(spec.holderIdentity).split('_')[0]!, seconds };
 }

@@ -1,3 +1,4 @@
+import { memoized } from '../../../protocol/collections.ts';
 import type { ObjectRecord } from '../../../protocol/index.ts';
 import type { KeyHistory, Version } from './revisions.ts';
 
@@ -16,13 +17,8 @@ const BOOKKEEPING =
 const NOTABLE = /^data\.|^spec\.(replicas|nodeName|clusterIP)$|^spec\..*\.image$|^status\.phase$/;
 const IDENTITY = ['apiVersion', 'kind', 'metadata.name'];
 
-const flattened = new WeakMap<ObjectRecord, ReadonlyMap<string, string>>();
-
 /** An object's values by field path. */
-function leavesOf(record: ObjectRecord | null | undefined): ReadonlyMap<string, string> {
-  if (!record) return new Map();
-  const known = flattened.get(record);
-  if (known) return known;
+const leavesOf = memoized((record: ObjectRecord): ReadonlyMap<string, string> => {
   const leaves = new Map<string, string>();
   const visit = (value: unknown, path: string): void => {
     if (value === undefined || BOOKKEEPING.test(path)) return;
@@ -31,9 +27,8 @@ function leavesOf(record: ObjectRecord | null | undefined): ReadonlyMap<string, 
       visit(child, Array.isArray(value) ? `${path}[${name}]` : path === '' ? name : `${path}.${name}`);
   };
   visit(record.object, '');
-  flattened.set(record, leaves);
   return leaves;
-}
+});
 
 function displayed({ key }: KeyHistory, path: string, value: string | undefined): string | undefined {
   if (value === undefined) return undefined;
@@ -43,7 +38,7 @@ function displayed({ key }: KeyHistory, path: string, value: string | undefined)
 /** The fields worth reading in a version: what its write changed, then what identifies the object, then its data. */
 export function fieldsOf(history: KeyHistory, version: Version): Field[] {
   const previous = history.versions[history.versions.indexOf(version) - 1]?.record;
-  const [now, before] = [leavesOf(version.record), leavesOf(previous)];
+  const [now, before] = [version.record, previous].map((one) => (one ? leavesOf(one) : new Map<string, string>()));
   const changed = previous
     ? [...new Set([...now.keys(), ...before.keys()])].filter((path) => now.get(path) !== before.get(path))
     : [];
@@ -82,7 +77,7 @@ export function labelerOf(history: KeyHistory): (version: Version) => string | u
   const changed = all.flatMap((leaves) => notable.filter((path) => leaves.get(path) !== all[0]!.get(path)));
   const path = changed[0] ?? notable[0];
   return ({ record }) => {
-    const value = path && displayed(history, path, leavesOf(record).get(path));
+    const value = path && record ? displayed(history, path, leavesOf(record).get(path)) : undefined;
     return path === 'spec.replicas' && value ? `×${value}` : value;
   };
 }

@@ -27,11 +27,10 @@ function memoryOf({ memoryBytes, limitBytes, exit }: DnsServer): string {
 }
 
 function drawServer(sheet: Sheet, world: World, server: DnsServer, box: Rect): void {
-  const t = translate('dnsView');
   const { pod, memoryBytes = 0, limitBytes, exit } = server;
   const { name, status } = podStatusOf(pod);
   const count = pod.pod!.restarts;
-  const restarts = count > 0 ? t('restarts', { count }) : '';
+  const restarts = count > 0 ? translate('stage')('pod.restarts', { count }) : '';
   const note = [memoryOf(server), restarts].filter(Boolean).join(', ');
   const description = `${status}, ${note}`;
   const { x, width } = box;

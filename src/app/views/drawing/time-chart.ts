@@ -1,6 +1,7 @@
 import { Check, RotateCw, X } from 'lucide-react';
 import { SECOND_US } from '../../../protocol/time.ts';
 import { clockText, formatSpan } from '../../i18n/index.ts';
+import { inset, overlaps } from '../../kit/look/geometry.ts';
 import { lineHeight } from './measure.ts';
 import type { LineStyle, Paint, Point, Rect, Style } from './model.ts';
 import { across, down, drawSign } from './parts.ts';
@@ -31,9 +32,6 @@ export interface Lane {
 
 /** A duration in whole seconds. */
 export const secondsText = (us: number): string => formatSpan(Math.max(0, Math.round(us / SECOND_US)) * SECOND_US);
-
-const overlap = (a: Rect, b: Rect): boolean =>
-  a.x < b.x + b.width + 4 && b.x < a.x + a.width + 4 && a.y < b.y + b.height && b.y < a.y + a.height;
 
 /** Draws on a time axis that runs from `left` to `right`, and keeps the labels apart. */
 export class TimeChart {
@@ -76,7 +74,8 @@ export class TimeChart {
 
   /** Whether a box is in the drawing and covers no label. */
   isFree(box: Rect): boolean {
-    return box.x >= 0 && box.x + box.width <= this.sheet.room.width && !this.taken.some((other) => overlap(box, other));
+    const isTaken = this.taken.some((other) => overlaps(inset(box, -4, 0), other));
+    return box.x >= 0 && box.x + box.width <= this.sheet.room.width && !isTaken;
   }
 
   /** Claims a box for a label. Returns false if it isn't free. */

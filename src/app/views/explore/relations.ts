@@ -1,4 +1,4 @@
-import { memoized } from '../../../protocol/collections.ts';
+import { append, memoized } from '../../../protocol/collections.ts';
 import type { ObjectRecord } from '../../../protocol/index.ts';
 import { matches, selectorOf } from '../../../read-cluster/selectors.ts';
 
@@ -133,9 +133,7 @@ export function relationsAmong(shown: readonly string[], all: Objects): Relation
   for (const key of shown) {
     const { resource, object } = all.get(key)!;
     if (object.metadata.uid !== undefined) byUid.set(object.metadata.uid, key);
-    if (resource !== 'pods') continue;
-    const { namespace = '' } = object.metadata;
-    podsByNamespace.set(namespace, [...(podsByNamespace.get(namespace) ?? []), key]);
+    if (resource === 'pods') append(podsByNamespace, object.metadata.namespace ?? '', key);
   }
   const relations: Relation[] = [];
   for (const key of shown) {

@@ -120,12 +120,8 @@ const isOwn = (key: string, record: ObjectRecord, sinceMs: number): boolean =>
 const byCode = (a: string, b: string): number => (a < b ? -1 : a > b ? 1 : 0);
 
 function countKinds(keys: readonly string[]): { resource: string; count: number }[] {
-  const counts = new Map<string, number>();
-  for (const key of keys) {
-    const { resource } = splitObjectKey(key);
-    counts.set(resource, (counts.get(resource) ?? 0) + 1);
-  }
-  return [...counts].map(([resource, count]) => ({ resource, count })).sort((a, b) => byCode(a.resource, b.resource));
+  const kinds = [...groupBy(keys, (key) => splitObjectKey(key).resource)].sort(([a], [b]) => byCode(a, b));
+  return kinds.map(([resource, { length }]) => ({ resource, count: length }));
 }
 
 /** The objects reachable from `start`. The search stops at shared ones such as nodes, which would link all pods. */

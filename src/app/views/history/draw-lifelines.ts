@@ -212,7 +212,7 @@ export function drawRows(
     drawPod(sheet, world, current ?? pod, box, box === place ? options : { ...options, draw });
     const words = row.flatMap((one) => drawLifeline(chart, one, facts, { y, height }, repeats));
     const { name, restarts } = podStatusOf(pod);
-    const count = restarts > 0 ? t('restarts', { count: restarts }) : '';
+    const count = restarts > 0 ? translate('stage')('pod.restarts', { count: restarts }) : '';
     if (count && height >= 15) chart.label(count, { x: chart.right + 6, y: y + height / 2 - 8, paint: 'bad' });
     const revision = facts.revisions.size > 1 && revisions.length > 0 && revisionText(revisions);
     const description = [revision, ...words, count].filter(Boolean).join(', ');

@@ -45,10 +45,9 @@ function drawKubelet(sheet: Sheet, lane: Lane, box: Rect): void {
 
 /** The pod, under its CPU use. */
 function drawServer(sheet: Sheet, world: World, lane: Lane, { x, y, width, height }: Rect): void {
-  const t = translate('queueView');
   const { pod, load, state } = lane;
   const count = pod.pod!.restarts;
-  const restarts = count > 0 ? t('restarts', { count }) : '';
+  const restarts = count > 0 ? translate('stage')('pod.restarts', { count }) : '';
   const cpu = { x, y, width, height: height >= 66 ? 24 : 16 };
   if (state === 'running')
     sheet.thing({ ...cpu, name: cpuText(lane), part: 'queue/cpu' }, () => {

@@ -1,3 +1,4 @@
+import { memoized } from '../../../protocol/collections.ts';
 import type { ContainerContents, Excerpt, ObjectRecord } from '../../../protocol/index.ts';
 import type { ConfigReference, ConfigSource, ConfiguredContainer } from '../../../read-cluster/config-sources.ts';
 import { createdUs, objectsOf, splitObjectKey } from '../../../read-cluster/objects.ts';
@@ -52,19 +53,15 @@ export interface ConfigFacts {
 
 type Data = ReadonlyMap<string, string>;
 
-const decoded = new WeakMap<ObjectRecord, Data>();
+const decoded = memoized(({ resource, object }: ObjectRecord): Data => {
+  const entries = (field: string, isEncoded: boolean) =>
+    Object.entries((object[field] ?? {}) as Record<string, string>).map(
+      ([name, value]) => [name, isEncoded ? decode(value) : value] as const,
+    );
+  return new Map([...entries('data', resource === 'secrets'), ...entries('binaryData', true)]);
+});
 
-function dataOf(record: ObjectRecord | null | undefined): Data {
-  if (!record) return new Map();
-  if (!decoded.has(record)) {
-    const entries = (field: string, isEncoded: boolean) =>
-      Object.entries((record.object[field] ?? {}) as Record<string, string>).map(
-        ([name, value]) => [name, isEncoded ? decode(value) : value] as const,
-      );
-    decoded.set(record, new Map([...entries('data', record.resource === 'secrets'), ...entries('binaryData', true)]));
-  }
-  return decoded.get(record)!;
-}
+const dataOf = (record: ObjectRecord | null | undefined): Data => (record ? decoded(record) : new Map());
 
 /** The last change of each key of an object. */
 function changesOf(record: ObjectRecord | undefined, endings: readonly Ending[]) {

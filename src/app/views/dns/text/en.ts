@@ -38,8 +38,6 @@ export const dnsView = {
   failed: "The lookup failed: DNS didn't answer",
   rate: '{{rate}} queries a second',
   noneRunning: 'No pod is running',
-  restarts_one: '{{count}} restart',
-  restarts_other: '{{count}} restarts',
   memory: 'Memory: {{used}}',
   memoryOf: 'Memory: {{used}} of {{limit}}',
   killed: 'OOMKilled (limit {{limit}})',

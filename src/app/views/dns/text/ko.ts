@@ -39,8 +39,6 @@ export const dnsView = {
   failed: '조회 실패: DNS가 응답하지 않음',
   rate: '초당 쿼리 {{rate}}개',
   noneRunning: '실행 중인 파드 없음',
-  restarts_one: '재시작 {{count}}회',
-  restarts_other: '재시작 {{count}}회',
   memory: '메모리: {{used}}',
   memoryOf: '메모리: {{used}} / {{limit}}',
   killed: 'OOMKilled(제한 {{limit}})',

@@ -26,8 +26,6 @@ export const history = {
   noRequest: "HPA: usage ÷ no {{resource}} request = <unknown> → can't scale",
   exited: '{{status}}, exit code {{code}}',
   backOff: 'Waits {{time}} to retry',
-  restarts_one: '{{count}} restart',
-  restarts_other: '{{count}} restarts',
   memory: 'Memory',
   stage: {
     starting: 'Not ready',

@@ -29,8 +29,6 @@ export const history: Translation<typeof en> = {
   noRequest: 'HPA: 사용량 ÷ {{resource}} 요청 없음 = <unknown> → 스케일링 불가',
   exited: '{{status}}, 종료 코드 {{code}}',
   backOff: '재시도까지 {{time}} 대기',
-  restarts_one: '재시작 {{count}}회',
-  restarts_other: '재시작 {{count}}회',
   memory: '메모리',
   stage: {
     starting: 'Ready 아님',

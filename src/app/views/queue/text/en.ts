@@ -31,6 +31,4 @@ export const queueView = {
     core: '{{percent}}% of one CPU',
     low: 'Low CPU use',
   },
-  restarts_one: '{{count}} restart',
-  restarts_other: '{{count}} restarts',
 };

@@ -31,6 +31,4 @@ export const queueView = {
     core: 'CPU 1개의 {{percent}}%',
     low: 'CPU 사용량 적음',
   },
-  restarts_one: '재시작 {{count}}회',
-  restarts_other: '재시작 {{count}}회',
 };
