@@ -19,13 +19,14 @@ spec:
 ---
 {apiVersion: v1, kind: Service, metadata: {name: ${name}}, spec: {selector: {app: ${name}}, ports: [{port: 80}]}}
 `;
-const manifests = workload('frontend', 'checkout') + workload('checkout', 'payment') + workload('payment');
+const CHAIN = ['frontend', 'checkout', 'payment', 'ledger', 'audit', 'archive', 'backup'];
+const manifests = CHAIN.map((name, at) => workload(name, CHAIN[at + 1])).join('');
 
 let kubeglass: Kubeglass;
 beforeAll(async () => void (kubeglass = await Kubeglass.launch()));
 afterAll(() => kubeglass.close());
 
-test("an application's diagram follows the pointer and the selection, and is saved alone", async () => {
+test("an application's diagram follows the pointer and the selection, and is saved alone and whole", async () => {
   const { page, complaints } = await kubeglass.open({ reducedMotion: true, first: true }, '');
   const button = (name: string) => page.getByRole('button', { name, exact: true }).first();
   await button('Try your own YAML').click();
@@ -53,11 +54,15 @@ test("an application's diagram follows the pointer and the selection, and is sav
   }
 
   await button('Share').click();
+  // This stage has no room for the diagram.
+  await page.setViewportSize({ width: 390, height: 420 });
+  await diagram.locator('.fitted__more').waitFor();
   await page.getByText('Save a picture or a clip').click();
   const [file] = await Promise.all([page.waitForEvent('download'), page.getByRole('button', { name: /SVG/ }).click()]);
   const svg = readFileSync(await file.path(), 'utf8');
-  const words = ['frontend', 'checkout', 'payment', 'Capacity', 'per second'];
-  expect(words.filter((word) => svg.includes(word))).toEqual(['frontend', 'checkout', 'payment']);
+  const words = [...CHAIN, 'Capacity', 'per second', 'more workload'];
+  expect(words.filter((word) => svg.includes(word))).toEqual(CHAIN);
   expect(svg).toContain('viewBox="-16 -16 ');
+  await diagram.locator('.fitted__more').waitFor();
   expect(complaints).toEqual([]);
 });

@@ -242,7 +242,7 @@ test('thirty workloads keep their names, and a shared one has lines only if it i
   expect(callsIn(drawing).filter((call) => / (feature-flags|telemetry-agent)$/.test(call))).toEqual([]);
   expect(drawing.sentences.join(' ')).toContain('Calls from basket to feature-flags');
   const ways = {
-    'feature-flags': ['users edge-proxy'],
+    'feature-flags': [],
     checkout: ['users edge-proxy', 'edge-proxy storefront'],
     'basket-cache': ['users edge-proxy', 'edge-proxy storefront', 'storefront basket'],
   };
@@ -260,6 +260,13 @@ test('thirty workloads keep their names, and a shared one has lines only if it i
   await app.wait(20);
   expect(app.causes()).toEqual(['feature-flags']);
   expect(callsIn(fit(app.figure(), laptop), 'bad').some((call) => toFlags.includes(call))).toBe(true);
+});
+
+test("a caller's lines cut a gap into the other callers' lines, but not into each other", async () => {
+  const lines = itemsOf(fit((await startApp(TIERS)).figure(), laptop), 'line').filter(({ isHalo }) => !isHalo);
+  expect(lines.map(({ stroke }) => (stroke === 'ground' ? 'gap' : 'line')).join(' ')).toBe(
+    'gap line gap line gap gap line line',
+  );
 });
 
 test('a node without power is named, and its workloads are not blamed. Their new pods keep their size', async () => {

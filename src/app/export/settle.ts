@@ -1,4 +1,5 @@
 import type { ViewName } from '../../protocol/teaching/views.ts';
+import { LARGE_STAGE } from '../kit/look/viewport.ts';
 import { store } from '../state/index.ts';
 import { nextFrame } from '../ui/frames.ts';
 import { stageElement } from './picture.ts';
@@ -6,6 +7,8 @@ import { stageElement } from './picture.ts';
 /** Parts of the stage refresh up to 300 ms after a seek, and pods take several frames to move. */
 const SETTLE_MS = 350;
 const SETTLE_FRAMES = 10;
+/** The widths that a saved diagram tries in turn, in CSS pixels. The first is a laptop's stage. */
+const DIAGRAM_WIDTHS = [930, 1_500, 2_400];
 
 /** Whether the current view's code is still downloading. */
 const isLoading = (): boolean => document.querySelector('.stage figure:empty, .drawn-view__content:empty') !== null;
@@ -37,5 +40,20 @@ export async function withStage<T>(name: ViewName, signal: AbortSignal, capture:
     return await capture();
   } finally {
     giveBack();
+  }
+}
+
+/** Runs `capture` while an application's diagram has room for all its workloads, however small the screen is. */
+export async function withWholeDiagram<T>(signal: AbortSignal, capture: () => Promise<T>): Promise<T> {
+  const view = document.querySelector<HTMLElement>('.drawn-view:has(.diagram)');
+  try {
+    for (const width of DIAGRAM_WIDTHS) {
+      if (!view || (view.clientWidth >= LARGE_STAGE.width && !view.querySelector('.fitted__more'))) break;
+      view.style.cssText = `position: fixed; opacity: 0; width: ${width}px; height: ${(width * 2) / 3}px`;
+      await settleStage(signal);
+    }
+    return await capture();
+  } finally {
+    view?.removeAttribute('style');
   }
 }

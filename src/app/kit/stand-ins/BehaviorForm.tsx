@@ -85,6 +85,7 @@ function Calls({ calls, invalid, onChange }: CallsProps) {
             {...AS_TYPED}
             aria-label={t('call', { number: index + 1 })}
             aria-invalid={index === invalid}
+            autoFocus={call.address === ''}
             placeholder="http://api:8080"
             value={call.address}
             onChange={({ target }) => onChange(calls.with(index, { ...call, address: target.value }))}

@@ -1,7 +1,7 @@
 // Labels the objects of a mistake with the values that disagree, wherever a drawing has room beside them.
 import { bottomOf, inset, overlaps } from '../../kit/look/geometry.ts';
 import type { ValueTag } from '../../state/navigation/highlight.ts';
-import type { Drawing, Item, Point, Rect, Room } from './model.ts';
+import type { Drawing, Item, LineItem, Point, Rect, Room } from './model.ts';
 import { down, LABEL } from './parts.ts';
 import { Sheet } from './sheet.ts';
 
@@ -35,10 +35,10 @@ function withBrokenLine(
 ): Item[] {
   const touches = (box: Rect | undefined, { x, y }: Point): boolean =>
     !!box && overlaps(box, { x: x - 1, y: y - 1, width: 2, height: 2 });
+  const joins = ({ points }: LineItem): boolean =>
+    from !== to && touches(from, points[0]!) && touches(to, points.at(-1)!);
   return items.map((item) =>
-    item.kind === 'line' && from !== to && touches(from, item.points[0]!) && touches(to, item.points.at(-1)!)
-      ? { ...item, stroke, flows: false }
-      : item,
+    item.kind === 'line' && item.stroke !== 'ground' && joins(item) ? { ...item, stroke, flows: false } : item,
   );
 }
 

@@ -25,10 +25,11 @@ async function take(what: What): Promise<boolean> {
         (await manifests.load()).manifestsOf(store().world.tables.objects) ||
         '# No objects have been created in this cluster yet\n',
     );
-  const [{ pictureOfStage, textOfStage }, { withStage }] = await Promise.all([picture.load(), settle.load()]);
+  const [{ pictureOfStage, textOfStage }, stage] = await Promise.all([picture.load(), settle.load()]);
   // The stage shows the latest command line.
   const capture = async () => ({ shown: textOfStage(), file: await pictureOfStage(what) });
-  const { shown, file } = await withStage(store().view.getState().name, AbortSignal.timeout(PICTURE_MS), capture);
+  const [{ name }, signal] = [store().view.getState(), AbortSignal.timeout(PICTURE_MS)];
+  const { shown, file } = await stage.withStage(name, signal, () => stage.withWholeDiagram(signal, capture));
   return exportFile(`kubeglass.${what}`, file, [shown]);
 }
 

@@ -5,7 +5,14 @@ import { openShareDialog } from './open.ts';
 
 export const shareChoices = (language: Language): (Choice & Placed)[] => [
   {
-    ...action('share', translate('shareMenu', language)('palette'), openShareDialog, ['share', 'link']),
+    ...action('share', translate('shareMenu', language)('palette'), openShareDialog, [
+      'share',
+      'link',
+      'export',
+      'png',
+      'svg',
+      'diagram',
+    ]),
     before: 'action language',
   },
 ];

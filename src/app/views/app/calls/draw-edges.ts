@@ -1,3 +1,4 @@
+import { groupBy } from '../../../../protocol/collections.ts';
 import type { Paint, Point, Rect } from '../../drawing/model.ts';
 import type { LabelPlacer } from './labels.ts';
 import { fails, idOf, touches, type Edge } from './model.ts';
@@ -47,16 +48,21 @@ function labelOf(painter: GraphPainter, edge: Edge, { paths, placer, fontSize }:
 
 /** Draws the lines, and then each edge's label or handle, which explains it and selects its caller. */
 export function drawEdges(painter: GraphPainter, edges: readonly Edge[], options: EdgeOptions): void {
-  const { sheet, graph, actions, focus, traced } = painter;
+  const { sheet, graph, actions, focus, traced, shared } = painter;
   const isCause = (edge: Edge): boolean => graph.causes.includes(idOf(edge));
   const isStressed = (edge: Edge): boolean => fails(edge) || traced.includes(edge);
   const weightOf = (edge: Edge): number =>
     [isCause(edge), fails(edge), isStressed(edge), edge.state !== 'idle'].filter(Boolean).length;
   const ranked = edges.toSorted((a, b) => weightOf(b) - weightOf(a));
-  for (const edge of ranked.toReversed()) {
-    const look = { stroke: paintOf(painter, edge), strokeWidth: isStressed(edge) ? 2 : 1.25 };
-    const dashed = options.hasDashes && edge.guessedFrom !== undefined;
-    sheet.line(options.paths.get(idOf(edge))!, { ...look, dashed, isRounded: true, arrow: true });
+  for (const bundle of groupBy(ranked.toReversed(), (edge) => `${weightOf(edge)} ${edge.from}`).values()) {
+    // One caller's lines cut a gap into those that they cross, so that a crossing doesn't look like a branch.
+    for (const edge of bundle.filter((one) => shared.main.includes(one)))
+      sheet.line(options.paths.get(idOf(edge))!, { stroke: 'ground', strokeWidth: 5, isRounded: true });
+    for (const edge of bundle) {
+      const look = { stroke: paintOf(painter, edge), strokeWidth: isStressed(edge) ? 2 : 1.25 };
+      const dashed = options.hasDashes && edge.guessedFrom !== undefined;
+      sheet.line(options.paths.get(idOf(edge))!, { ...look, dashed, isRounded: true, arrow: true });
+    }
   }
   // Of the calls that fail at one callee in the same way, one says how.
   const isRepeated = (edge: Edge): boolean =>

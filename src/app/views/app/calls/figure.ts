@@ -8,8 +8,8 @@ import type { AppActions } from '../context.ts';
 import { drawCalls, type Detail } from './draw.ts';
 import { withLanes } from './arrange.ts';
 import { widthNeeded } from './layout.ts';
-import { fails, idOf, rowOf, touches, USERS, type CallGraph, type Card, type Edge, type Link } from './model.ts';
-import { ranksOf } from './ranks.ts';
+import { fails, idOf, rowOf, touches, USERS, type CallGraph, type Card, type Link } from './model.ts';
+import { ranksOf, waysFromUsers } from './ranks.ts';
 import { sharedIn } from './shelves.ts';
 import { cardSizes, sizes, type CardSize } from './sizes.ts';
 import type { Focus } from './words.ts';
@@ -41,13 +41,6 @@ function byImportance({ cards, edges, causes }: CallGraph, main: readonly Link[]
   return [...keys].flatMap((key) => cards.find((card) => card.key === key) ?? []);
 }
 
-function trace(edges: readonly Edge[], key: string | undefined): Edge[] {
-  const ways = new Map<string | undefined, Edge[]>([[USERS, []]]);
-  for (const [from, way] of ways)
-    for (const edge of edges) if (edge.from === from && !ways.has(edge.to)) ways.set(edge.to, [...way, edge]);
-  return edges.filter((edge) => touches(edge, key) || ways.get(key)?.includes(edge));
-}
-
 /** First the cards get smaller, and then only the most important ones remain. */
 export function callsFigure(graph: CallGraph, world: World, actions: AppActions, focus: Focus = {}): Figure {
   const { cards, edges } = graph;
@@ -58,7 +51,9 @@ export function callsFigure(graph: CallGraph, world: World, actions: AppActions,
   // People type these names into calls, so they're shortened only if that saves much and can't be misread.
   const isOnAll = cards.every(({ type, name }) => type === 'users' || type === 'router' || name.startsWith(start));
   const prefix = isOnAll && start.length >= MIN_PREFIX ? start : '';
-  const context = { world, actions, graph, prefix, shared, focus, traced: trace(edges, focus.highlighted) };
+  const way = waysFromUsers(shared.main).get(focus.highlighted);
+  const traced = edges.filter((edge) => touches(edge, focus.highlighted) || way?.includes(edge));
+  const context = { world, actions, graph, prefix, shared, focus, traced };
   const widthOf = (size: CardSize): number =>
     widthNeeded(withLanes(shared.main, ranks), cardSizes({ graph, prefix }, size, estimateWidth, 'x'));
   const level = (axis: Detail['axis'], size: CardSize, least = cards.length): Level => ({

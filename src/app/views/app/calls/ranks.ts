@@ -15,16 +15,24 @@ function callOrder(links: readonly Link[]): string[] {
   return order;
 }
 
+/** The shortest way from the users to each key that they reach. */
+export function waysFromUsers(links: readonly Link[]): ReadonlyMap<string | undefined, readonly Link[]> {
+  const ways = new Map<string, Link[]>([[USERS, []]]);
+  for (const [from, way] of ways)
+    for (const link of links) if (link.from === from && !ways.has(link.to)) ways.set(link.to, [...way, link]);
+  return ways;
+}
+
 /** A workload with this many calls, such as a front end, stays near the users even if a detour also leads to it. */
 const MANY_CALLS = 4;
 
 /** Turns the last link of each such detour around. */
 function withoutDetours(links: readonly Link[]): Link[] {
-  const distances = new Map([[USERS, 0]]);
-  for (const [key, distance] of distances)
-    for (const { from, to } of links) if (from === key && !distances.has(to)) distances.set(to, distance + 1);
+  const ways = waysFromUsers(links);
   const isDetour = ({ from, to }: Link): boolean =>
-    distances.get(from)! > distances.get(to)! && links.filter((one) => one.from === to).length >= MANY_CALLS;
+    ways.has(from) &&
+    ways.get(from)!.length > ways.get(to)!.length &&
+    links.filter((one) => one.from === to).length >= MANY_CALLS;
   return links.map((link) => (isDetour(link) ? { from: link.to, to: link.from } : link));
 }
 

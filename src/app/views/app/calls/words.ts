@@ -19,7 +19,7 @@ export interface GraphPainter extends Painter {
   readonly prefix: string;
   readonly shared: Shared;
   readonly focus: Focus;
-  /** The highlighted card's edges, and the shortest way to it from the users. */
+  /** The highlighted card's edges, and the shortest way to it from the users, unless it's shared. */
   readonly traced: readonly Edge[];
 }
 

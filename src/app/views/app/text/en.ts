@@ -67,11 +67,11 @@ export const appView = {
         short: 'Dashed: a guess. Select one to change it.',
       },
       guessed: {
-        long: 'Arrows are calls, mostly guessed from settings such as {{source}}. Some may be missing.',
+        long: 'Arrows are calls, mostly guessed from settings such as {{source}}. Some may be missing, such as telemetry.',
         short: 'Arrows are calls, mostly guessed.',
       },
       idle: 'Pale: no recent calls.',
-      standIn: 'Pods with a marked corner run stand-ins.',
+      standIn: 'Marked corner: runs a stand-in.',
       hidden_one: "{{count}} arrow of {{name}} isn't shown.",
       hidden_other: "{{count}} arrows of {{name}} aren't shown.",
     },
@@ -130,6 +130,4 @@ export const appView = {
   grants: 'Grants {{role}} to {{who}} in this namespace.',
   users: 'Users',
   inCluster: 'in the cluster',
-  usersDescription_one: '{{count}} request per second, {{failed}} failed in the last minute',
-  usersDescription_other: '{{count}} requests per second, {{failed}} failed in the last minute',
 };

@@ -70,11 +70,11 @@ export const appView: Translation<typeof en> = {
         short: '점선: 추정한 호출입니다. 바꾸려면 선택하세요.',
       },
       guessed: {
-        long: '화살표는 호출이며, 대부분 {{source}} 같은 설정에서 추정했습니다. 빠진 호출이 있을 수 있습니다.',
+        long: '화살표는 호출이며, 대부분 {{source}} 같은 설정에서 추정했습니다. 텔레메트리 등은 빠져 있을 수 있습니다.',
         short: '화살표는 호출이며, 대부분 추정했습니다.',
       },
       idle: '옅은 선: 최근 호출 없음.',
-      standIn: '모서리에 표시가 있는 파드는 모의 프로그램을 실행합니다.',
+      standIn: '모서리 표시: 모의 프로그램 실행.',
       hidden_one: '{{name}}의 화살표 {{count}}개는 표시되지 않았습니다.',
       hidden_other: '{{name}}의 화살표 {{count}}개는 표시되지 않았습니다.',
     },
@@ -133,6 +133,4 @@ export const appView: Translation<typeof en> = {
   grants: '이 네임스페이스에서 {{who}}에게 {{role}} 권한을 부여합니다.',
   users: '사용자',
   inCluster: '클러스터 내부',
-  usersDescription_one: '초당 요청 {{count}}건, 최근 1분간 {{failed}}건 실패',
-  usersDescription_other: '초당 요청 {{count}}건, 최근 1분간 {{failed}}건 실패',
 };
