@@ -31,7 +31,7 @@ export interface Status {
 
 const status = (tone: Tone, ...texts: string[]): Status => ({ tone, texts });
 
-export const nameOf = ({ graph, t }: GraphPainter, key: string): string =>
+const nameOf = ({ graph, t }: GraphPainter, key: string): string =>
   key === USERS ? t('users') : graph.cards.find((card) => card.key === key)!.name;
 
 /** Undefined for a workload whose pods are all Ready. */
