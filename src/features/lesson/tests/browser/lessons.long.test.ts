@@ -81,7 +81,8 @@ test('a lesson starts loading on hover, passes axe, checks which node is dragged
 });
 
 async function showsKoreanHeading(page: Page): Promise<void> {
-  await page.getByRole('button', { name: '모든 레슨' }).tap();
+  await openMenu(page);
+  await page.getByRole('tab', { name: '배우기' }).tap();
   await page
     .getByRole('region', { name: '코스' })
     .getByRole('button', { name: /^노드에 장애가 나면/ })
