@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import {
-  keepsTrayRoom,
+  isLargeStage,
   LARGE_STAGE,
   MAX_ZOOM_FOR_FEW,
   NATURAL_FOR_FEW,
@@ -12,7 +12,7 @@ import type { Size } from '../../src/app/kit/look/geometry.ts';
 import { screens, type Screen } from './screens.ts';
 
 /** How the demo shop divides a stage. */
-export const shopViewport = (stage: Size): Viewport => viewportOf(stage, undefined, keepsTrayRoom(stage), true);
+export const shopViewport = (stage: Size): Viewport => viewportOf(stage, undefined, !isLargeStage(stage), true);
 
 /** What a stage that isn't magnified takes around its content. */
 function frameOf(stage: Size): Size {

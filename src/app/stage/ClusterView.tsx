@@ -10,15 +10,7 @@ import type { LargeClusterOnStage } from './large-cluster/useLargeCluster.ts';
 import { classNames } from '../ui/class-names.ts';
 import { MAX_FITTED_NODES } from './layout/layout.ts';
 import type { Routes } from './layout/route.ts';
-import {
-  CLOSE_UP,
-  isLargeStage,
-  keepsTrayRoom,
-  NODES_ONLY,
-  REPLICATED,
-  viewportOf,
-  type Viewport,
-} from '../kit/look/viewport.ts';
+import { CLOSE_UP, isLargeStage, NODES_ONLY, REPLICATED, viewportOf, type Viewport } from '../kit/look/viewport.ts';
 import { useStoppedIds } from '../kit/failures/stopped.ts';
 import { graphOf, nodeTypes } from './graph.ts';
 import { InteractionsContext } from './interactions/interactions-context.ts';
@@ -93,7 +85,8 @@ export function ClusterView({ minText, isReadOnly, bar }: ClusterViewProps) {
   const hasMessageLegend = useStore(store().settings, (now) => now.instruments || now.layers.includes('messages'));
   const mayScroll = useStore(store().world.machinesByRole.cell('worker'), (names) => names.length > MAX_FITTED_NODES);
   const isTrayInBar = !useConcealed() && size !== undefined && isLargeStage(size, minText);
-  const keepsRoom = size !== undefined && keepsTrayRoom(size, minText);
+  // The strip keeps room for an empty tray, so that nothing moves when a node fails.
+  const keepsRoom = size !== undefined && !isLargeStage(size, minText);
   const hasButtons = mayScroll || keepsRoom || (!isReadOnly && ((hasTray && !isTrayInBar) || hasMessageLegend));
   const hasFewNodes = useHasFewNodes();
   const layers = useLayers();

@@ -16,6 +16,7 @@ import type { TrafficInput } from './layout/traffic.ts';
 import { useCalls } from './traffic/useCalls.ts';
 import { troubledServices } from '../../read-cluster/endpoints.ts';
 import { rulesFor, useEntries } from '../kit/traffic/entries.ts';
+import { useOpenedCard } from './useOpenedCard.ts';
 import { useSubjectNodes } from './useSubjectNodes.ts';
 import { usePlayedCards } from './played-cards.ts';
 import { streamsIn } from '../state/queries/traffic.ts';
@@ -119,6 +120,7 @@ function useUrgent(services: readonly string[]): readonly string[] {
 
 function useControlPlane(): ControlPlaneInput & Pick<LayoutInput, 'played'> {
   const played = usePlayedCards();
+  const opened = useOpenedCard();
   const { world, settings, highlight, playback } = useAppStore();
   const controlPlanes = useStore(world.machinesByRole.cell('control-plane'));
   const first = controlPlanes[0] ?? '';
@@ -143,6 +145,7 @@ function useControlPlane(): ControlPlaneInput & Pick<LayoutInput, 'played'> {
         .filter((id) => id !== 'etcd' && id !== 'kubectl'),
       etcd: etcd.filter(isExternalEtcd),
       detailed,
+      opened,
       // The user stands in for all replicas of a component, so one is drawn. Its actions take the details' room.
       ...(played && {
         played,
@@ -152,7 +155,7 @@ function useControlPlane(): ControlPlaneInput & Pick<LayoutInput, 'played'> {
         detailed: false,
       }),
     }),
-    [played, controlPlanes, first, etcd, processes, detailed, named, leader],
+    [played, controlPlanes, first, etcd, processes, detailed, named, leader, opened],
   );
 }
 

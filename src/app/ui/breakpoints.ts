@@ -13,6 +13,8 @@ export const breakpoints = {
   short: '(max-height: 560px)',
   /** A phone in portrait is this short only while the keyboard is open. */
   keyboard: '(max-height: 440px)',
+  /** A touch screen is the main way to point. */
+  touch: '(pointer: coarse)',
 } as const;
 
 /** Whether the window has room for the terminal and the other panels under the stage. If not, they share the column. */

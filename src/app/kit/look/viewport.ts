@@ -52,10 +52,6 @@ export const LARGE_STAGE = { width: 880, height: 300 };
 export const isLargeStage = ({ width, height }: Size, minText?: number): boolean =>
   !minText && width >= LARGE_STAGE.width && height >= LARGE_STAGE.height;
 
-/** Whether the bottom strip keeps room for an empty tray, so that nothing moves when a node fails. A phone's doesn't. */
-export const keepsTrayRoom = (size: Size, minText?: number): boolean =>
-  size.width >= 560 && !isLargeStage(size, minText);
-
 /** The height of the bottom strip with buttons in it, and with only text, in CSS pixels. */
 const STRIP = { buttons: 28, text: 16 };
 

@@ -9,6 +9,7 @@ import { refersTo, useAppStore, viewUs, viewUsEvery, type World } from '../../st
 import { useThrottled } from '../../ui/index.ts';
 import { useWorkloads } from '../desired-state/useWorkloads.ts';
 import { contains, type ListedWorkload } from '../desired-state/workloads.ts';
+import { useDetailedKey } from '../components/useActor.ts';
 
 export interface AttachmentLine extends Omit<Description, 'markOf'> {
   readonly key: string;
@@ -82,9 +83,9 @@ const everySecond = viewUsEvery(1_000_000);
 /** What the stage shows of the objects that pods use. The same value is returned until that changes. */
 export function useAttachments(): Attachments {
   const { t } = useTexts('mechanism');
-  const { world, marks, playback, selection, highlight, concealment } = useAppStore();
+  const { world, marks, playback, highlight, concealment } = useAppStore();
   const workloads = useWorkloads();
-  const selected = useStore(selection, (state) => state.selected?.key);
+  const selected = useDetailedKey();
   // A Service that is a question's choice has its own bar. Its line here would be inside its workload's outline.
   const shown = useStore(
     highlight,

@@ -28,6 +28,8 @@ export interface CardProps {
   readonly explainsState?: boolean;
   /** Whether another component's failure keeps it from working. It's then not drawn as failed, whatever its state. */
   readonly isAffected?: boolean;
+  /** Whether it's so narrow that its steps' numbers go under its name. */
+  readonly isClosed?: boolean | undefined;
   readonly width: number;
   readonly height: number;
   readonly className?: string | undefined;
@@ -64,7 +66,7 @@ export function Card({ subject, title, aside, state = 'running', explainsState, 
   const isLarge = isHigh && roomAt(13) >= TILE_WIDTH + NUMBER_WIDTH;
   const room = roomAt(isLarge ? 13 : 12);
   // In a tight header, first the tile and then the icon give way to the numbers.
-  const free = room - 2 - useNumbersIn(subject).length * LEAST_NUMBER_WIDTH;
+  const free = room - 2 - useNumbersIn(subject).length * (rest.isClosed ? 0 : LEAST_NUMBER_WIDTH);
   const hasTile = isHigh && free >= TILE_WIDTH;
   const iconWidth = hasTile ? TILE_WIDTH : ICON_WIDTH;
   const hasIcon = free >= iconWidth && rest.icon === undefined;
@@ -74,6 +76,7 @@ export function Card({ subject, title, aside, state = 'running', explainsState, 
         'card component',
         `component--${rest.isAffected ? 'affected' : state}`,
         size,
+        rest.isClosed !== undefined && 'component--short',
         isMarked && 'is-marked',
         selected && 'is-selected',
         rest.className,
@@ -89,7 +92,7 @@ export function Card({ subject, title, aside, state = 'running', explainsState, 
           rest.icon
         )}
         <b className={classNames('component__title', isLarge && 'component__title--large')}>{title}</b>
-        <StepNumbers header={subject} room={room - (hasIcon ? iconWidth : 0) - 2} />
+        {!rest.isClosed && <StepNumbers header={subject} room={room - (hasIcon ? iconWidth : 0) - 2} />}
         {state === 'running' ? (
           aside
         ) : (
@@ -98,6 +101,7 @@ export function Card({ subject, title, aside, state = 'running', explainsState, 
           </span>
         )}
       </div>
+      {rest.isClosed && <StepNumbers header={subject} room={width - 8} />}
       {rest.children}
     </div>
   );

@@ -26,6 +26,8 @@ export interface ComponentCardProps {
   readonly actor: string;
   readonly width: number;
   readonly height: number;
+  /** See `ControlPlane.closed`. */
+  readonly isClosed?: boolean | undefined;
 }
 
 /** From this height, a low card has two lines under its name. */
@@ -58,7 +60,7 @@ export const ComponentCard = (props: ComponentCardProps) =>
 
 /** A client of the API server: its name, its role and what it is doing. */
 const WorkingCard = memo(function WorkingCard(props: ComponentCardProps) {
-  const { actor, width, height } = props;
+  const { actor, width, height, isClosed } = props;
   const component = componentOf(placeOf(actor).component)!;
   const { id, Aside } = component;
   const { role, short = id } = wordsOf(component, useLanguage());
@@ -67,16 +69,19 @@ const WorkingCard = memo(function WorkingCard(props: ComponentCardProps) {
   const outage = useOutage(actor);
   const failure = height >= TWO_LINES ? outage : undefined;
   const problem = useLeaseProblem(actor);
-  const sharesHead = useHasPending(id === 'kube-scheduler' && pendingHeightIn(height) === 0);
+  const hasPending = useHasPending(id === 'kube-scheduler');
+  const sharesHead = hasPending && pendingHeightIn(height) === 0;
+  const hasNumbers = useNumbersIn(actor).length > 0;
   const isStore = id === 'etcd';
-  const isBeside = isStore && !failure && state === 'running' && height < 80 && width >= BESIDE_WIDTH;
+  const isBeside =
+    isStore && !failure && state === 'running' && height < 80 && isClosed === undefined && width >= BESIDE_WIDTH;
   const bodyHeight = isBeside ? height - 2 : height < TWO_LINES ? 0 : height - (height < ROOMY ? 19 : CARD_HEAD);
   const hasText = height >= TWO_LINES || width >= 200;
   const version = useActorVersion(actor);
   const innerWidth = width - sidesOf(height);
   const hasTag = version && !sharesHead && textWidth(short) + VERSION_TAG_WIDTH <= innerWidth;
   const asideWidth = failure?.untilUs && !problem ? 38 : hasTag ? VERSION_TAG_WIDTH : 0;
-  const titleWidth = innerWidth - asideWidth - (useNumbersIn(actor).length > 0 ? NUMBER_WIDTH : 0);
+  const titleWidth = innerWidth - asideWidth - (hasNumbers && !isClosed ? NUMBER_WIDTH : 0);
   const title = textWidth(id) <= titleWidth + 4 && !sharesHead && (failure || state === 'running') ? id : short;
   const hasRole = bodyHeight >= WITH_ROLE;
   return (
@@ -90,6 +95,7 @@ const WorkingCard = memo(function WorkingCard(props: ComponentCardProps) {
       isAffected={problem !== undefined}
       width={width}
       height={height}
+      isClosed={isClosed}
       icon={isBeside || sharesHead ? null : undefined}
       className={classNames(isBeside && 'component--beside', height >= WRAPS && 'component--wraps')}
       aside={
@@ -111,7 +117,14 @@ const WorkingCard = memo(function WorkingCard(props: ComponentCardProps) {
           height={bodyHeight - (hasRole && !isBeside ? ROLE_HEIGHT : 0)}
         />
       )}
-      {!failure && !isStore && hasText && <Work actor={actor} role={role} width={innerWidth} height={bodyHeight} />}
+      {!failure && !isStore && hasText && !(isClosed && hasPending) && (
+        <Work
+          {...{ actor, role, isClosed }}
+          width={innerWidth}
+          height={bodyHeight - (isClosed && hasNumbers ? NUMBER_WIDTH : 0)}
+          queueHeight={pendingHeightIn(height)}
+        />
+      )}
     </Card>
   );
 });

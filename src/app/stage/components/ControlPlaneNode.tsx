@@ -162,7 +162,7 @@ function Components({ layout }: { readonly layout: Layout }) {
         const View = etcdGroup && isEtcd(id) ? EtcdMemberCard : replicated ? ReplicaCard : ComponentCard;
         return (
           <Actor key={id} id={actor} label={replicated && !isExternalEtcd(id) ? actor : id} rect={rect}>
-            <View actor={actor} width={rect.width} height={rect.height} />
+            <View actor={actor} width={rect.width} height={rect.height} isClosed={layout.closed?.includes(id)} />
           </Actor>
         );
       })}

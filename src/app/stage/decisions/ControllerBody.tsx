@@ -35,7 +35,7 @@ function valuesOf({ about, params }: MarkRecord, set?: ObjectRecord): Record<str
 }
 
 /** The controller manager's card: the nodes' heartbeats, or a decision while that is news. */
-export function ControllerBody({ actor, role, width, height }: BodyProps) {
+export function ControllerBody({ actor, role, width, height, isClosed }: BodyProps) {
   const { t } = useTexts('mechanism');
   const language = useLanguage();
   const { world, largeCluster } = useAppStore();
@@ -44,10 +44,12 @@ export function ControllerBody({ actor, role, width, height }: BodyProps) {
   const matches = workloads.length > 0 && workloads.every(({ changing }) => !changing);
   const nodes = useStore(world.machinesByRole.cell('worker'), (names) => names.length);
   // A large cluster doesn't send its Leases.
-  const hasTraces = !useStore(largeCluster.changes, () => largeCluster.exists) && height >= 2 * TRACE_LINE.height;
+  const isLarge = useStore(largeCluster.changes, () => largeCluster.exists);
+  const hasTraces = !isLarge && height >= 2 * TRACE_LINE.height;
   const autoscaling = useAutoscaling(workloads, mark);
   const sending = useSending(actor, mark);
   const isInLesson = useStageValue(isTaught);
+  if (isClosed) return !isLarge && <Heartbeats width={width} height={height} onlySilent={height < 32} />;
   if (autoscaling) return <AutoscalerDecision {...autoscaling} width={width} height={height} />;
   const text = sending ?? (mark && { ...controllerText(mark, world, language), id: mark.id });
   if (text) {

@@ -3,9 +3,7 @@ import type { MarkRecord } from '../../../protocol/index.ts';
 import { conditionOf, nameIn } from '../../../read-cluster/objects.ts';
 import { useTexts } from '../../i18n/index.ts';
 import { type Store, useAppStore } from '../../state/index.ts';
-import { CARD_HEAD } from '../components/Card.tsx';
 import { useWaiting } from '../large-cluster/useWaiting.ts';
-import { pendingHeightIn } from '../layout/layout.ts';
 import { briefNameOf, shortPodName } from '../../../read-cluster/pod-names.ts';
 import { phraseWidth, Role, useHidesRoles, type BodyProps } from './body.tsx';
 import { Decision, type DecisionText } from './Decision.tsx';
@@ -21,7 +19,7 @@ const hasUnschedulablePod = ({ world }: Store): boolean =>
   world.podsByNode.keys('').some((key) => conditionOf(world.object(key)!, 'PodScheduled')?.reason === 'Unschedulable');
 
 /** The scheduler's card: its queue, or a decision while that is news. `PendingNode` draws the pods over the queue. */
-export function SchedulerBody({ actor, role, width, height }: BodyProps) {
+export function SchedulerBody({ actor, role, width, height, isClosed, queueHeight = 0 }: BodyProps) {
   const { t } = useTexts('mechanism');
   const { mark, current } = useNews('scheduler', actor);
   const waiting = useStore(useAppStore().world.podsByNode.cell(''), (keys) => keys.length) + useWaiting() > 0;
@@ -42,8 +40,7 @@ export function SchedulerBody({ actor, role, width, height }: BodyProps) {
   const isStuck = useStageValue((store) => isMarked && !isTaught(store) && hasUnschedulablePod(store));
   const stuck = isStuck && { id: 0, title: '', finding: t('scheduler.noneFits'), action: t('scheduler.staysPending') };
   const text = sending ?? (mark && decided ? { ...decided, ...whose, id: mark.id } : stuck);
-  const queueHeight = pendingHeightIn(height + CARD_HEAD);
-  if (text)
+  if (text && !isClosed)
     return (
       <>
         <Decision
@@ -57,10 +54,12 @@ export function SchedulerBody({ actor, role, width, height }: BodyProps) {
         )}
       </>
     );
+  // Its steps' numbers take the role's place.
+  if (isClosed && height < 32) return null;
   return (
     <>
       <Role role={phraseWidth(role) <= width + ROLE_OVERHANG ? role : t('shortRole.scheduler')} />
-      {queueHeight > 0 && <p className="component__well">{!waiting && !hidesRole && t('nothingToSchedule')}</p>}
+      {queueHeight > 20 && <p className="component__well">{!waiting && !hidesRole && t('nothingToSchedule')}</p>}
     </>
   );
 }

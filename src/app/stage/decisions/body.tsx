@@ -7,6 +7,9 @@ import { useAppStore } from '../../state/index.ts';
 export interface BodyProps extends Size {
   readonly actor: string;
   readonly role: string;
+  readonly isClosed?: boolean | undefined;
+  /** The height that the pending pods get in a scheduler's card. */
+  readonly queueHeight?: number;
 }
 
 /** The height of the line that says what a component is for, in pixels. */

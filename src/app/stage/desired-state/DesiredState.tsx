@@ -4,6 +4,7 @@ import { useTexts } from '../../i18n/index.ts';
 import { refersTo, useAppStore } from '../../state/index.ts';
 import { AttachmentsContext, type Attachments } from '../attachments/useAttachments.ts';
 import { classNames } from '../../ui/class-names.ts';
+import { useDetailedKey } from '../components/useActor.ts';
 import { LayersContext } from '../layers/layers.ts';
 import type { Size } from '../../kit/look/geometry.ts';
 import { MoreWorkloads } from '../MoreWorkloads.tsx';
@@ -11,7 +12,7 @@ import { textWidth } from '../../kit/look/text-width.ts';
 import { arrange, plainLines, type Arrangement } from './arrange.ts';
 import { useOutOfSight } from './useOutOfSight.ts';
 import { useWorkloads } from './useWorkloads.ts';
-import { WorkloadRows } from './WorkloadRows.tsx';
+import { SLOTS_ONLY, WorkloadRows } from './WorkloadRows.tsx';
 import { contains, type ListedWorkload } from './workloads.ts';
 import './desired-state.css';
 
@@ -53,9 +54,9 @@ interface DesiredStateProps extends Size {
 export const DesiredState = memo(function DesiredState(props: DesiredStateProps) {
   const { width, height, isBeside = false, spareHeight = 0 } = props;
   const { t } = useTexts('mechanism');
-  const { world, highlight, selection } = useAppStore();
+  const { world, highlight } = useAppStore();
   const shown = useStore(highlight, (state) => state.shown);
-  const selected = useStore(selection, (state) => state.selected?.key);
+  const selected = useDetailedKey();
   const [all, layers, { lines: current }] = [useWorkloads(), useContext(LayersContext), useContext(AttachmentsContext)];
   const lines = Math.max(1, Math.floor(height / LINE));
   const attachments = ({ key }: ListedWorkload) => current[key] ?? [];
@@ -92,6 +93,7 @@ export const DesiredState = memo(function DesiredState(props: DesiredStateProps)
         className={classNames(
           'desired-state nowheel nopan nopan-by-finger',
           narrow && 'desired-state--narrow',
+          width < SLOTS_ONLY && 'desired-state--slots',
           isDense && 'desired-state--dense',
           isTall && 'desired-state--tall',
           wanted === lines - 1 && 'desired-state--centered',
@@ -113,7 +115,7 @@ export const DesiredState = memo(function DesiredState(props: DesiredStateProps)
           />
         ))}
       </div>
-      {hidden > 0 && <MoreWorkloads count={hidden} isBrief={isBeside} />}
+      {hidden > 0 && <MoreWorkloads count={hidden} isBrief={isBeside || width < 150} />}
     </>
   );
 });

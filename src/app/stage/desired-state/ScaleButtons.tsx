@@ -1,15 +1,39 @@
 import { useEffect, useRef, useState } from 'react';
+import { useStore } from 'zustand';
 import { useTexts } from '../../i18n/index.ts';
-import { useAppStore } from '../../state/index.ts';
+import { useAppStore, useMayChange } from '../../state/index.ts';
 import { Icon } from '../../ui/index.ts';
 import { runScale } from '../../kit/changes/scale.ts';
 import { openMenuFrom } from '../../kit/gestures/useContextMenu.ts';
 import { scaleCommand } from './commands.ts';
-import type { ListedWorkload } from './workloads.ts';
+import { useWorkloads } from './useWorkloads.ts';
+import { contains, type ListedWorkload } from './workloads.ts';
 import { useEarlier } from '../useEarlier.ts';
 
 interface ScaleButtonsProps {
   readonly workload: ListedWorkload;
+}
+
+export const useIsScalable = ({ key, kind }: ListedWorkload): boolean =>
+  useMayChange(key) && /^(Deployment|StatefulSet|ReplicaSet)$/.test(kind);
+
+/** For the inspector on a phone: the buttons of the selected workload, or of all that etcd stores. */
+export function ScaleRows() {
+  const selected = useStore(useAppStore().selection, (state) => state.selected?.key ?? '');
+  return useWorkloads()
+    .filter((one) => (contains(one, selected) && !selected.startsWith('pods/')) || selected.endsWith('/etcd'))
+    .map((workload) => <ScaleRow key={workload.key} workload={workload} />);
+}
+
+function ScaleRow({ workload }: ScaleButtonsProps) {
+  const { t } = useTexts('mechanism');
+  if (!useIsScalable(workload)) return null;
+  return (
+    <p className="scale-row">
+      <b>{workload.label}</b> {t('ready', { ready: workload.ready, desired: workload.desired })}
+      <ScaleButtons workload={workload} />
+    </p>
+  );
 }
 
 /** Runs `kubectl scale` with one replica more or less, or opens the workload's menu. */

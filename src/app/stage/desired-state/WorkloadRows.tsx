@@ -3,6 +3,7 @@ import { useTexts } from '../../i18n/index.ts';
 import { AttachmentRow } from '../attachments/AttachmentRow.tsx';
 import type { AttachmentLine } from '../attachments/useAttachments.ts';
 import { classNames } from '../../ui/class-names.ts';
+import { useIsHandheld } from '../../ui/useBreakpoint.ts';
 import { useIsHighlighted, useSelected } from '../components/useActor.ts';
 import { useInteractions } from '../interactions/interactions-context.ts';
 import { targetAttribute } from '../../kit/gestures/targets.ts';
@@ -14,7 +15,7 @@ import { colorFor, workloadStyle } from '../../kit/look/workload-colors.ts';
 import { useAppStore, useMayChange } from '../../state/index.ts';
 import type { Detail } from './arrange.ts';
 import { ImageField, imageText } from './ImageField.tsx';
-import { ScaleButtons } from './ScaleButtons.tsx';
+import { ScaleButtons, useIsScalable } from './ScaleButtons.tsx';
 import { slotCountOf, Slots } from './Slots.tsx';
 import type { PodSet, ListedWorkload } from './workloads.ts';
 
@@ -33,16 +34,19 @@ interface WorkloadRowsProps {
   readonly width: number;
 }
 
-const SCALABLE = new Set(['Deployment', 'StatefulSet', 'ReplicaSet']);
 /** The kinds whose controllers roll out a new image. */
 const UPDATABLE = new Set(['Deployment', 'StatefulSet', 'DaemonSet']);
 
 /** The width that a line's padding, gaps and scale buttons take, and the least that its slots need, in pixels. */
 const [BESIDE_SLOTS, LEAST_SLOTS] = [124, 56];
 
+/** A narrower card has only the slots, which have their workload's color. */
+export const SLOTS_ONLY = 100;
+
 /** Whether a workload's namespace and kind fit on its line, and the width that is left for its slots. */
 function divideLine({ workload, detail, namesKind, narrow, width, nameWidth }: WorkloadRowsProps, scalable: boolean) {
   let room = width - BESIDE_SLOTS - nameWidth + (scalable ? 0 : 60) + (narrow ? 8 : 0);
+  if (width < SLOTS_ONLY) return { room: width - 14, hasNamespace: false, hasKind: false };
   // A count of more than two digits widens the scale buttons.
   if (scalable) room -= 10 * Math.max(0, String(workload.desired).length - 2);
   const takes = (text: string): boolean => {
@@ -70,7 +74,9 @@ export const WorkloadRows = memo(
     const sets = workload.sets.map((set, _, all) =>
       all.length === 1 && detail !== 'sets' ? { ...set, desired } : set,
     );
-    const scalable = useMayChange(key) && SCALABLE.has(kind) && !isBrief && !readOnly;
+    // A finger needs larger buttons, which are in the inspector.
+    const isHandheld = useIsHandheld();
+    const scalable = useIsScalable(workload) && !isBrief && !readOnly && !isHandheld;
     const { room, hasNamespace, hasKind } = divideLine(props, scalable);
     const pitch = (room - 5 * (sets.length - 1)) / sets.reduce((sum, set) => sum + slotCountOf(set), 0);
     return (

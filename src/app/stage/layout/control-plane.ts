@@ -31,6 +31,8 @@ export interface ControlPlaneInput {
   readonly leadingScheduler?: number;
   /** Whether to show details such as zones and the API server's request stages. */
   readonly detailed: boolean;
+  /** On a phone, the card that takes the row's spare width, or `none`. */
+  readonly opened?: CardId | undefined;
 }
 
 /** The stages that a request passes in the API server, in order. */
@@ -59,6 +61,8 @@ export interface ControlPlane {
   readonly cards: ReadonlyMap<CardId, Rect>;
   /** The points of each card's wire, from the API server to the card. */
   readonly cardWires: ReadonlyMap<CardId, readonly Point[]>;
+  /** The cards that are too narrow for a decision until they open. */
+  readonly closed?: readonly CardId[];
   /** Takes the place of a single etcd card. */
   readonly etcdGroup?: EtcdGroup;
   /** The band under the folded bar, in which a subject such as a disruption budget is drawn. */
@@ -93,14 +97,34 @@ const STAGE_WIDTH = 76;
 /** The request stages need room for the API server's name on their left. Its counters are on their right, if they fit. */
 const [MIN_WIDTH_FOR_STAGES, COUNTERS_WIDTH] = [590, 160];
 
+/** On a phone: the widths of the scheduler, the controller manager and etcd, and their shares of the rest if none is open. */
+const SHORT_ROW = { widths: [76, 82, 70], shares: [0.15, 0.28, 0.57], gap: 5, height: 70, open: 150 };
+
+const hasShortRow = ({ opened, components, etcd }: ControlPlaneInput, compact: boolean): boolean =>
+  compact && opened !== undefined && components.length === 2 && etcd.length === 0;
+
 /** The range of heights for the row of cards. */
-export function cardHeights(
-  { components, etcd }: ControlPlaneInput,
-  compact: boolean,
-): { readonly min: number; readonly max: number } {
-  const stacked = compact ? components.length : components.length - 2;
-  const min = Math.max(52, etcd.length > 0 ? 96 : 0, stacked * (ROW + ROW_GAP) - ROW_GAP);
+export function cardHeights(input: ControlPlaneInput, compact: boolean): Readonly<Record<'min' | 'max', number>> {
+  if (hasShortRow(input, compact)) return { min: 52, max: SHORT_ROW.height };
+  const stacked = input.components.length - (compact ? 0 : 2);
+  const min = Math.max(52, input.etcd.length > 0 ? 96 : 0, stacked * (ROW + ROW_GAP) - ROW_GAP);
   return { min, max: Math.max(min, compact ? 104 : 166) };
+}
+
+/** The columns of the components' `stacks`, and then etcd's. */
+function columnsOf(input: ControlPlaneInput, row: Rect, stacks: number, compact: boolean): Rect[] {
+  if (hasShortRow(input, compact)) {
+    const gap = input.machineCards ? WIRE_LANE : SHORT_ROW.gap;
+    const spare = SHORT_ROW.widths.reduce((rest, width) => rest - width, row.width - 2 * gap);
+    const opened = [...input.components, 'etcd'].indexOf(input.opened!);
+    const shareOf = (at: number): number => (opened < 0 ? SHORT_ROW.shares[at]! : Number(at === opened));
+    const widths = SHORT_ROW.widths.map((width, at) => width + spare * shareOf(at));
+    return splitColumns(row, widths, gap);
+  }
+  const weights = stacks > 2 ? [23.7, 38, 25.6, 39] : compact ? [4, 5] : [23.7, 40.6, 35.7];
+  // The machine's wire needs a lane beside the first column, even if that is the only one.
+  const used = { ...row, width: row.width - (input.machineCards && stacks === 0 ? WIRE_LANE : 0) };
+  return splitColumns(used, [...weights.slice(0, stacks), weights.at(-1)!], WIRE_LANE);
 }
 
 export const TITLE: Rect = { x: 0, y: 0, width: TITLE_WIDTH, height: ROW };
@@ -178,15 +202,9 @@ export function layoutControlPlane(
   const row = { x: padding, y: ROW + (input.machineCards ? 4 : 0), width: width - 2 * padding, height: cardHeight };
   const lowest = { ...row, y: bottomOf(row) + spacing.wires, height: barHeight };
   const { bar, notch, kubectl } = besideKubectl(lowest, spacing.wires, below);
-  const stacks = (compact ? [input.components] : stacksOf(input.components)).filter((ids) => ids.length > 0);
-  const weights = compact
-    ? stacks.map(() => 4)
-    : stacks.length > 2
-      ? [23.7, 38, 25.6]
-      : [23.7, 40.6].slice(0, stacks.length);
-  // The machine's wire needs a lane beside the first column, even if that is the only one.
-  const used = { ...row, width: row.width - (input.machineCards && stacks.length === 0 ? WIRE_LANE : 0) };
-  const columns = splitColumns(used, [...weights, compact ? 5 : stacks.length > 2 ? 39 : 35.7], WIRE_LANE);
+  const isShort = hasShortRow(input, compact);
+  const stacks = (compact && !isShort ? [input.components] : stacksOf(input.components)).filter((ids) => ids[0]);
+  const columns = columnsOf(input, row, stacks.length, compact);
   const etcd = layoutEtcd(input.etcd, columns.at(-1)!, bar);
   const cards = [
     ...stacks.flatMap((ids, index) => stackCards(ids, columns[index]!, bar)),
@@ -204,6 +222,7 @@ export function layoutControlPlane(
     title: TITLE,
     cards: new Map(cards.map(({ id, rect }) => [id, rect])),
     cardWires: new Map(cards.map(({ id, wire }) => [id, wire])),
+    ...(isShort && { closed: cards.flatMap(({ id, rect }) => (rect.width < SHORT_ROW.open ? id : [])) }),
     ...(etcd.group && { etcdGroup: etcd.group }),
     servers: [{ machine: input.controlPlanes[0]!, rect: bar, store, stages }],
     bar,

@@ -83,7 +83,7 @@ const isTight = (size: Size): boolean => isCompact(size) || size.height < 440;
 
 /** The height of the pending pods at the bottom of a scheduler's card, which leaves two lines for a decision. 0 if it's too low. */
 export const pendingHeightIn = (cardHeight: number): number =>
-  cardHeight < 72 ? 0 : Math.max(clamp(cardHeight - 74, 26, 52), cardHeight - 90);
+  cardHeight < 64 ? 0 : cardHeight < 72 ? 20 : Math.max(clamp(cardHeight - 74, 26, 52), cardHeight - 90);
 
 /** A level of detail. */
 interface Level extends WorkerLevel {
@@ -227,7 +227,10 @@ function controlPlaneOf(input: LayoutInput, height: number, spacing: Spacing | u
   const wanted =
     count > MAX_DETAILED_NODES
       ? Infinity
-      : Math.max(preferredHeight(count, width, compact, hasZones(input)), isPhone(input) ? count * (ROOMY_ROW + 3) : 0);
+      : Math.max(
+          preferredHeight(count, width, compact, hasZones(input)),
+          isPhone(input) ? count * (ROOMY_ROW + 3) - 3 : 0,
+        );
   if (input.controlPlanes.length > 1) {
     const least = bottomOf(layoutControlPlanes(input, width, tight).frame);
     return layoutControlPlanes(input, width, tight, Math.max(0, height - least - wanted));
@@ -261,5 +264,6 @@ function pendingOf({ folded, frame, cards, servers, title }: ControlPlane, lane:
       width: Math.max(24, card.width - SCHEDULER_NAME - SCHEDULER_NUMBER),
       height: 20,
     };
-  return { x: card.x + 9, y: bottomOf(card) - height - 8, width: card.width - 18, height };
+  const inset = card.height < 72 ? 5 : 9;
+  return { x: card.x + inset, y: bottomOf(card) - height - inset + 1, width: card.width - 2 * inset, height };
 }

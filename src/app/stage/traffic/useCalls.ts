@@ -5,6 +5,7 @@ import { isFailingCall, type WorkloadCall, workloadCalls } from '../../state/que
 import { type Store, useAppStore, useConcealed, viewUs } from '../../state/index.ts';
 import { endpointsOf } from '../../../read-cluster/endpoints.ts';
 import { failingShare, RECENT_US } from '../../kit/traffic/request-outcomes.ts';
+import { useDetailedKey } from '../components/useActor.ts';
 
 /** A call that the Cluster view draws, from each of `pods`. */
 export type DrawnCall = Pick<WorkloadCall, 'from' | 'service' | 'host' | 'pods'> & { readonly fails: boolean };
@@ -65,8 +66,8 @@ export function stageCalls({ world, tallies }: Source, atUs: number, selected = 
 
 /** Returns the same object until what is drawn changes. While faults are concealed, calls would give them away. */
 export function useCalls(): StageCalls {
-  const { world, tallies, playback, selection } = useAppStore();
-  const selected = useStore(selection, (state) => state.selected?.key);
+  const { world, tallies, playback } = useAppStore();
+  const selected = useDetailedKey();
   const isConcealed = useConcealed();
   const select = useMemo(() => {
     let [moment, json] = ['', JSON.stringify({ drawn: [], called: [], quiet: [] })];
