@@ -4,6 +4,7 @@ import { useTexts } from '../i18n/index.ts';
 import { pageState, store } from '../state/index.ts';
 import { afterFirstPicture } from '../ui/first-picture.ts';
 import { lazy } from '../ui/lazy.tsx';
+import { useBreakpoint } from '../ui/useBreakpoint.ts';
 import { Column } from './column/Column.tsx';
 import { GuideLink } from './column/GuideLink.tsx';
 import { usePanes } from './column/panes.ts';
@@ -15,6 +16,7 @@ import { TimeControls } from './timeline/TimeControls.tsx';
 import { Timeline } from './timeline/Timeline.tsx';
 import { TopBar } from './TopBar.tsx';
 import { useFocusRequests } from './useFocusRequests.ts';
+import { useIsWriting } from './useIsWriting.ts';
 import { useNewer } from './useNewer.ts';
 import { useOutOfSight } from './useOutOfSight.ts';
 import { usePageActions } from './usePageActions.ts';
@@ -60,8 +62,9 @@ function Frame() {
   useFocusRequests(presenting);
   usePanelLink();
   useOutOfSight(embed !== undefined);
-  const isTyping = screen.hasKeyboard && !embed && panes.includes('drawer');
-  const isPhone = screen.isPhone && !embed && !presenting;
+  const isPhone = screen.isHandheld && !embed && !presenting;
+  const isWriting = useIsWriting(useBreakpoint('touch') && isPhone, screen.hasKeyboard);
+  const isTyping = isWriting || (screen.hasKeyboard && !embed && panes.includes('drawer'));
   // Learn and Teach are long lists that say nothing about the picture.
   const isBrowsing =
     useStore(store().settings, ({ railTab }) => railTab === 'learn' || railTab === 'teach') &&
@@ -69,7 +72,7 @@ function Frame() {
     panes[0] === 'rail';
   const isCovered = screen.isDocked
     ? maximized === 'drawer' && panes.includes('drawer')
-    : screen.isStacked && (isTyping || isBrowsing || maximized === panes[0]);
+    : isTyping || isBrowsing || (screen.isStacked && maximized === panes[0]);
   const classes = [
     'shell',
     presenting ? 'shell--present' : embedClass(embed),
@@ -79,6 +82,7 @@ function Frame() {
     isPhone && 'shell--phone',
     isCovered && 'shell--covered',
     isTyping && 'shell--typing',
+    isWriting && 'shell--writing',
   ];
   const isRoomy = screen.isDocked && !screen.isShort && !isCollapsed;
   const notices = hasNotices && <Notices presenting={presenting} isRoomy={isRoomy} />;
@@ -88,7 +92,7 @@ function Frame() {
       <SkipLinks onShowText={actions.text} />
       {isPhone ? <PhoneBar hasDrawer={panes.includes('drawer')}>{topBar}</PhoneBar> : topBar}
       <Slot name="belowTopBar" />
-      <Column panes={panes} screen={screen} notices={!isCollapsed && notices} />
+      <Column panes={panes} screen={screen} isPhone={isPhone} notices={!isCollapsed && notices} />
       <MainView isNarrow={screen.isNarrow} isPhone={isPhone} />
       {isCollapsed && (
         <section className="column-strip" aria-label={t('collapsedColumn')}>

@@ -1,9 +1,12 @@
-import { useCallback, useSyncExternalStore } from 'react';
-import { breakpoints } from '../ui/breakpoints.ts';
+import { useSyncExternalStore } from 'react';
+import { useBreakpoint, useIsHandheld } from '../ui/useBreakpoint.ts';
 import type { Embed } from './links/embed.ts';
 
 export interface Screen {
+  /** A phone in portrait. */
   readonly isPhone: boolean;
+  /** A phone that is held either way. */
+  readonly isHandheld: boolean;
   readonly isNarrow: boolean;
   readonly isShort: boolean;
   /** A phone with its keyboard up. */
@@ -20,18 +23,6 @@ export interface Screen {
 
 /** Browser toolbars cover less than this many pixels. */
 const MIN_KEYBOARD_HEIGHT = 150;
-
-function useBreakpoint(name: keyof typeof breakpoints): boolean {
-  const subscribe = useCallback(
-    (listener: () => void) => {
-      const list = matchMedia(breakpoints[name]);
-      list.addEventListener('change', listener);
-      return () => list.removeEventListener('change', listener);
-    },
-    [name],
-  );
-  return useSyncExternalStore(subscribe, () => matchMedia(breakpoints[name]).matches);
-}
 
 let heightAboveKeyboard = 0;
 
@@ -52,6 +43,7 @@ function watchKeyboard(listener: () => void): () => void {
 /** The facts about the window that decide the page's layout. An embedded page has no bars that take its height. */
 export function useScreen(embed?: Embed): Screen {
   const isPhone = useBreakpoint('phone');
+  const isHandheld = useIsHandheld();
   const isNarrow = useBreakpoint('narrow');
   const isMedium = useBreakpoint('medium');
   const isShort = useBreakpoint('short');
@@ -60,6 +52,7 @@ export function useScreen(embed?: Embed): Screen {
   const isStacked = isPhone || (isNarrow && !isShort && embed?.panel === undefined);
   return {
     isPhone,
+    isHandheld,
     isNarrow,
     isShort: isShort || (isPhone && height > 0),
     hasKeyboard: isPhone && (isShrunk || height > 0),

@@ -9,6 +9,8 @@ interface SplitterProps {
   readonly max: number;
   /** Receives the parent's new size in pixels, or 0 to restore its default size. */
   readonly onResize: (size: number) => void;
+  /** Called for a press that doesn't move it. */
+  readonly onTap?: () => void;
 }
 
 /** Pixels per key press. */
@@ -17,9 +19,9 @@ const STEP = 24;
 const parentOf = (handle: HTMLElement): HTMLElement => (handle.offsetParent ?? handle.parentElement) as HTMLElement;
 
 /** A handle that resizes its positioned parent by dragging or with arrow keys. Enter or a double-click resets it. */
-export function Splitter({ label, edge, min, max, onResize }: SplitterProps) {
+export function Splitter({ label, edge, min, max, onResize, onTap }: SplitterProps) {
   const handle = useRef<HTMLDivElement>(null);
-  const dragStart = useRef<{ position: number; size: number } | null>(null);
+  const dragStart = useRef<{ position: number; size: number; hasMoved?: boolean } | null>(null);
   const [size, setSize] = useState(min);
   const isTop = edge === 'top';
   const dimension = isTop ? 'offsetHeight' : 'offsetWidth';
@@ -59,8 +61,11 @@ export function Splitter({ label, edge, min, max, onResize }: SplitterProps) {
       }}
       onPointerMove={(event) => {
         const start = dragStart.current;
-        if (start) resize(start.size + positionOf(event) - start.position);
+        if (!start) return;
+        start.hasMoved ||= Math.abs(positionOf(event) - start.position) > 3;
+        if (start.hasMoved) resize(start.size + positionOf(event) - start.position);
       }}
+      onPointerUp={() => dragStart.current?.hasMoved || onTap?.()}
       onLostPointerCapture={() => (dragStart.current = null)}
     />
   );

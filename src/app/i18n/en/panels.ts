@@ -1,4 +1,19 @@
 export const panels = {
+  keys: {
+    label: 'Keys',
+    interrupt: 'Ctrl C: interrupt',
+    complete: 'Tab: complete',
+    up: 'Previous command',
+    down: 'Next command',
+    left: 'Move left',
+    right: 'Move right',
+    colon: 'Colon',
+    hyphen: 'Hyphen',
+    slash: 'Slash',
+    indent: 'Indent',
+    outdent: 'Outdent',
+    done: 'Done',
+  },
   lineage: {
     title: 'Owners and dependents',
     pods_one: '{{count}} pod',

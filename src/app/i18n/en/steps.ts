@@ -4,6 +4,8 @@
  */
 export const steps = {
   label: 'What happened',
+  toEarlier: 'Earlier step',
+  toLater: 'Later step',
   seconds: '{{seconds}} s',
   due: 'in {{time}}',
   soon: 'soon',

@@ -29,14 +29,5 @@ export const terminal = {
     start: 'Start an empty cluster',
     stay: 'Keep the shop',
   },
-  keys: {
-    label: 'Keys',
-    interrupt: 'Ctrl C: interrupt',
-    complete: 'Tab: complete',
-    up: 'Previous command',
-    down: 'Next command',
-    left: 'Move left',
-    right: 'Move right',
-  },
   highlyAvailable: { init: 'Allow more control plane nodes', join: 'Join as a control plane node' },
 } as const;

@@ -2,6 +2,21 @@ import type { panels as english } from '../en/panels.ts';
 import type { Translation } from '../translation.ts';
 
 export const panels: Translation<typeof english> = {
+  keys: {
+    label: '키',
+    interrupt: 'Ctrl C: 중단',
+    complete: 'Tab: 자동 완성',
+    up: '이전 명령',
+    down: '다음 명령',
+    left: '왼쪽으로',
+    right: '오른쪽으로',
+    colon: '콜론',
+    hyphen: '하이픈',
+    slash: '슬래시',
+    indent: '들여쓰기',
+    outdent: '내어쓰기',
+    done: '완료',
+  },
   lineage: {
     title: '소유자와 종속 오브젝트',
     pods_one: '파드 {{count}}개',

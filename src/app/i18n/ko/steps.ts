@@ -3,6 +3,8 @@ import type { Translation } from '../translation.ts';
 
 export const steps: Translation<typeof english> = {
   label: '일어난 일',
+  toEarlier: '앞 단계',
+  toLater: '뒤 단계',
   seconds: '{{seconds}}초',
   due: '{{time}} 뒤',
   soon: '곧',

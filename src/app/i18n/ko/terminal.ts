@@ -32,14 +32,5 @@ export const terminal: Translation<typeof english> = {
     start: '빈 클러스터 시작',
     stay: '여기서 계속',
   },
-  keys: {
-    label: '키',
-    interrupt: 'Ctrl C: 중단',
-    complete: 'Tab: 자동 완성',
-    up: '이전 명령',
-    down: '다음 명령',
-    left: '왼쪽으로',
-    right: '오른쪽으로',
-  },
   highlyAvailable: { init: '컨트롤 플레인 노드 추가 허용', join: '컨트롤 플레인 노드로 조인' },
 };

@@ -5,10 +5,13 @@ import { bracketMatching, indentOnInput } from '@codemirror/language';
 import { lintGutter, setDiagnostics } from '@codemirror/lint';
 import { search, searchKeymap } from '@codemirror/search';
 import { type ChangeSet, type ChangeSpec, EditorState, type Extension, Prec, Transaction } from '@codemirror/state';
-import { EditorView, highlightActiveLine, keymap, lineNumbers } from '@codemirror/view';
-import { useEffect, useRef } from 'react';
+import { EditorView, highlightActiveLine, keymap, lineNumbers, showPanel } from '@codemirror/view';
+import { useEffect, useRef, useState } from 'react';
+import { createPortal } from 'react-dom';
 import { excessOf, MAX_COMMAND_LENGTH } from '../../../protocol/index.ts';
 import { store } from '../../state/index.ts';
+import { useBreakpoint } from '../../ui/useBreakpoint.ts';
+import { EditorKeys } from './EditorKeys.tsx';
 import { look } from './look.ts';
 
 /** A validation message and the text range it applies to. */
@@ -54,6 +57,18 @@ const withoutExcess = Prec.highest(
   }),
 );
 
+const features = [
+  lineNumbers(),
+  history(),
+  indentOnInput(),
+  bracketMatching(),
+  highlightActiveLine(),
+  lintGutter(),
+  search({ top: true }),
+  EditorState.tabSize.of(2),
+  withoutExcess,
+];
+
 /** Applies `changes` to `text`. Joining all lines again on every keystroke would create megabytes of garbage. */
 function changedBy(text: string, changes: ChangeSet): string {
   let [made, at] = ['', 0];
@@ -89,6 +104,8 @@ export function YamlEditor({
   const view = useRef<EditorView>(null);
   /** The editor's current text, cached so that comparing it doesn't require joining all lines. */
   const held = useRef('');
+  const isTouch = useBreakpoint('touch');
+  const [keyRow] = useState(() => (isTouch ? document.createElement('div') : null));
   const calls = useRef({ onChange, onSubmit });
   useEffect(() => {
     calls.current = { onChange, onSubmit };
@@ -105,26 +122,25 @@ export function YamlEditor({
       'aria-multiline': 'true',
       tabindex: '0',
     });
-    const features = [
-      lineNumbers(),
-      history(),
-      indentOnInput(),
-      bracketMatching(),
-      highlightActiveLine(),
-      lintGutter(),
-      search({ top: true }),
-      EditorState.tabSize.of(2),
-      language ?? yaml(),
-      withoutExcess,
-    ];
+    const panel = showPanel.of(keyRow && (() => ({ dom: keyRow })));
     held.current = '';
     view.current = new EditorView({
       parent: place.current!,
-      extensions: [submit, keys, extensions ?? autocompletion(), features, look, changed, named],
+      extensions: [
+        submit,
+        keys,
+        extensions ?? autocompletion(),
+        features,
+        language ?? yaml(),
+        look,
+        changed,
+        named,
+        panel,
+      ],
     });
     if (autoFocus) view.current.focus();
     return () => view.current?.destroy();
-  }, [label, extensions, language, autoFocus]);
+  }, [label, extensions, language, autoFocus, keyRow]);
   useEffect(() => {
     const editor = view.current;
     if (!editor || held.current === text) return;
@@ -144,5 +160,9 @@ export function YamlEditor({
     }));
     editor.dispatch(setDiagnostics(editor.state, shown));
   }, [problems, label, extensions, language]);
-  return <div className="editor" ref={place} />;
+  return (
+    <div className="editor" ref={place}>
+      {keyRow && createPortal(<EditorKeys view={view} />, keyRow)}
+    </div>
+  );
 }

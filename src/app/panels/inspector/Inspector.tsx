@@ -4,6 +4,7 @@ import { nameIn, splitObjectKey } from '../../../read-cluster/objects.ts';
 import { translate, useTexts } from '../../i18n/index.ts';
 import { store, useConcealed, type Target, type InspectorTab } from '../../state/index.ts';
 import { Icon, IconButton, Tabs } from '../../ui/index.ts';
+import { useIsHandheld } from '../../ui/useBreakpoint.ts';
 import { EventList } from '../EventList.tsx';
 import { RequestsAbout } from '../RequestsAbout.tsx';
 import { Inside, MachineInside } from './Inside.tsx';
@@ -28,11 +29,19 @@ const IN_CHALLENGE: readonly InspectorTab[] = ['overview', 'yaml', 'events'];
 const tabsOf = ({ kind, key }: Target): readonly InspectorTab[] =>
   kind === 'actor' ? PROCESS : key.startsWith('nodes/') ? [...OBJECT, 'inside'] : OBJECT;
 
+interface InspectorProps {
+  readonly onClose: () => void;
+  readonly actions?: ReactNode;
+  /** The scale buttons, for which a phone's picture has no room. */
+  readonly scaling?: ReactNode;
+}
+
 /** Shows the selected object or process in several tabs. */
-export function Inspector({ onClose, actions }: { readonly onClose: () => void; readonly actions?: ReactNode }) {
+export function Inspector({ onClose, actions, scaling }: InspectorProps) {
   const { t } = useTexts('panels');
   const { selected: target, view, showTab } = useStore(store().selection);
   const isConcealed = useConcealed();
+  const isHandheld = useIsHandheld();
   if (!target) return <StageKey onClose={onClose} />;
   const tabs = tabsOf(target).filter((tab) => !isConcealed || IN_CHALLENGE.includes(tab));
   const shown = tabs.includes(view) ? view : 'overview';
@@ -41,13 +50,15 @@ export function Inspector({ onClose, actions }: { readonly onClose: () => void; 
       <header className="inspector__head">
         <h2 className="inspector__name">{target.key === USERS ? translate('stage')('users') : nameIn(target.key)}</h2>
         {target.key !== USERS && <WhatItIs target={target} />}
+        {isHandheld && actions}
         <IconButton label={t('inspector.close')} onClick={onClose}>
           <Icon name="close" />
         </IconButton>
       </header>
+      {isHandheld && scaling}
       <div className="inspector__context">
         <Lineage target={target} />
-        {actions}
+        {!isHandheld && actions}
         {!isConcealed && <RelatedViews target={target} />}
         {!isConcealed && <Slot name="inspector" target={target} />}
       </div>

@@ -17,7 +17,7 @@ import { ShortNameNote } from './ShortNameNote.tsx';
 import { StaleReadyNote } from './StaleReadyNote.tsx';
 import { Suggestions } from './Suggestions.tsx';
 import { recordsOf, runningCommand, useVisibleRecords } from './tabs.ts';
-import { TouchKeys } from './TouchKeys.tsx';
+import { TerminalKeys } from './TerminalKeys.tsx';
 import { useAppliedManifests } from './useAppliedManifests.ts';
 import { useCompletion } from './useCompletion.ts';
 import { type OutputRecord } from '../../../protocol/index.ts';
@@ -107,7 +107,7 @@ export function TerminalPanel({ terminal, isActive, onInput }: TerminalPanelProp
         {isFollowable && <ResponseNotes request={request} />}
         <OutputNotes records={records} />
       </Notes>
-      <TouchKeys emulator={emulator} />
+      <TerminalKeys emulator={emulator} />
       {offer && <Suggestions offer={offer} />}
       {opened && <OpenEditor record={opened} />}
     </div>

@@ -3,8 +3,9 @@ import { useStore } from 'zustand';
 import { Guide } from '../../guide/Guide.tsx';
 import { useTexts } from '../../i18n/index.ts';
 import { Inspector } from '../../panels/registry.ts';
+import { ScaleRows } from '../../stage/desired-state/ScaleButtons.tsx';
 import { classNames } from '../../ui/class-names.ts';
-import { hasLesson, pageState, setPage, store, useCurrentActivity, type Pane } from '../../state/index.ts';
+import { hasLesson, pageState, store, useCurrentActivity, type Pane } from '../../state/index.ts';
 import { Button, ErrorBoundary, useKeyBindings } from '../../ui/index.ts';
 import { lazy } from '../../ui/lazy.tsx';
 import { Splitter } from '../../ui/Splitter.tsx';
@@ -13,7 +14,9 @@ import type { Screen } from '../useScreen.ts';
 import { Drawer } from './Drawer.tsx';
 import { GuideLink } from './GuideLink.tsx';
 import { closePane } from './panes.ts';
+import { SheetEdges } from './SheetEdges.tsx';
 import { SizeButtons } from './SizeButtons.tsx';
+import { useSheet } from './useSheet.ts';
 import './column.css';
 import './drawer.css';
 
@@ -26,29 +29,29 @@ const MIN_PANE_HEIGHT = 120;
 interface ColumnProps {
   readonly panes: readonly Pane[];
   readonly screen: Screen;
+  readonly isPhone: boolean;
   /** Placed at the end of the last pane above the drawer. */
   readonly notices: ReactNode;
 }
 
 const pixels = (size: number): string | undefined => (size === 0 ? undefined : `${size}px`);
 
-/** The sheet's size, and a function that resizes it. That overrides what the guide's current step asked for. */
-function useSheetSize() {
-  const [height, setHeight] = useState(0);
-  const guideHeight = useStore(pageState, (state) => state.guideHeight);
-  const isWatching = useStore(pageState, (state) => state.isWatching);
-  const resize = (next: number): void => (setPage({ guideHeight: 0 }), setHeight(next));
-  const style = {
-    '--sheet-height': pixels(height),
-    '--panel-height': pixels(height),
+/** The sizes that the user has chosen, and those that the guide's step asks for. */
+function useSizes(pulled: number): CSSProperties {
+  const { columnWidth, drawerHeight, inspectorHeight } = useStore(store().settings);
+  const { guideHeight, isWatching } = useStore(pageState);
+  return {
+    '--column-width': pixels(columnWidth),
+    '--drawer-height': pixels(drawerHeight),
+    '--lower-height': pixels(inspectorHeight),
+    '--pulled': pixels(pulled),
     '--guide-height': `${guideHeight}px`,
     '--shared-height': isWatching ? '256px' : undefined,
-  };
-  return [style, resize] as const;
+  } as CSSProperties;
 }
 
 /** The column's CSS classes, and the handlers that note whether the user last turned to the drawer or to the guide. */
-function useColumnState(panes: readonly Pane[]) {
+function useColumnState(panes: readonly Pane[], isRaised: boolean) {
   const { columnCollapsed, railTab } = useStore(store().settings);
   const [isInDrawer, setInDrawer] = useState(false);
   if (isInDrawer && !panes.includes('drawer')) setInDrawer(false);
@@ -64,38 +67,31 @@ function useColumnState(panes: readonly Pane[]) {
     columnCollapsed && 'column--collapsed',
     hasLesson(useCurrentActivity()) && 'column--in-lesson',
     isInDrawer && 'column--in-drawer',
+    isRaised && 'column--raised',
     railTab === 'learn' && 'column--learn',
   );
-  return { className, handlers: { onFocus, onClick: turn } };
+  return { className, onFocus, onClick: turn };
 }
 
 /**
  * The left column, or the sheet below the stage: the guide, the rail's panel and the inspector. The drawer is its child
  * even when CSS docks it under the stage, so that resizing the window doesn't unmount the terminal.
  */
-export function Column({ panes, screen: { isStacked, isDocked }, notices }: ColumnProps) {
+export function Column({ panes, screen: { isStacked, isDocked }, isPhone, notices }: ColumnProps) {
   const { t } = useTexts('shell');
-  const settings = useStore(store().settings);
-  const [sheetStyle, resizeSheet] = useSheetSize();
-  const { columnCollapsed: isCollapsed, change } = settings;
+  const sheet = useSheet(isPhone && isStacked, panes.join(' '));
+  const { columnCollapsed: isCollapsed, change } = useStore(store().settings);
   const hasDrawer = panes.includes('drawer');
   const inColumn = isDocked ? panes.filter((pane) => pane !== 'drawer') : panes;
-  const inLesson = hasLesson(useCurrentActivity());
   const dismissible = panes.findLast((pane) => pane === 'rail' || pane === 'inspector');
   useKeyBindings('page', {
     Escape: dismissible && (isStacked || isCollapsed) ? () => closePane(dismissible) : undefined,
   });
-  const style = {
-    '--column-width': pixels(settings.columnWidth),
-    ...sheetStyle,
-    '--drawer-height': pixels(settings.drawerHeight),
-    '--lower-height': pixels(settings.inspectorHeight),
-  } as CSSProperties;
-  const { className, handlers } = useColumnState(panes);
+  const attributes = { ...useColumnState(panes, sheet.isRaised), ...sheet.swipes, style: useSizes(sheet.pulled) };
   const isLower = (pane: Pane): boolean => pane === inColumn[1];
   const classOf = (pane: Pane): string => `column__pane ${isLower(pane) ? 'column__pane--lower' : ''}`;
   return (
-    <div className={className} {...handlers} style={style} data-panes={inColumn.join(' ')}>
+    <div {...attributes} data-panes={inColumn.join(' ')}>
       <div className="column__panes">
         <section className="column__frame" aria-label={t('column')}>
           {!isCollapsed && (
@@ -104,14 +100,13 @@ export function Column({ panes, screen: { isStacked, isDocked }, notices }: Colu
               edge={isStacked ? 'top' : 'right'}
               min={isStacked ? MIN_PANE_HEIGHT : MIN_WIDTH}
               max={isStacked ? innerHeight - 2 * MIN_PANE_HEIGHT : innerWidth - MIN_STAGE_WIDTH}
-              onResize={isStacked ? resizeSheet : (columnWidth) => change({ columnWidth })}
+              onResize={isStacked ? sheet.resize : (columnWidth) => change({ columnWidth })}
+              onTap={sheet.onTap}
             />
           )}
           {!panes.includes('guide') && !isCollapsed && <GuideLink />}
           <div className="column__pane column__guide" hidden={!panes.includes('guide')} tabIndex={-1}>
-            <ErrorBoundary part="guide" resetKey={inLesson}>
-              <ConnectedGuide />
-            </ErrorBoundary>
+            <ConnectedGuide />
           </div>
         </section>
         {panes.includes('rail') && (
@@ -126,12 +121,13 @@ export function Column({ panes, screen: { isStacked, isDocked }, notices }: Colu
           <aside className={classOf('inspector')} aria-label={t('inspector')}>
             {isLower('inspector') && <PaneSplitter setting="inspectorHeight" />}
             <ErrorBoundary part="panel" actions={<CloseButton pane="inspector" />}>
-              <Inspector actions={<ActionsMenu />} onClose={() => closePane('inspector')} />
+              <Inspector actions={<ActionsMenu />} scaling={<ScaleRows />} onClose={() => closePane('inspector')} />
             </ErrorBoundary>
           </aside>
         )}
         <div className="column__notices">{notices}</div>
       </div>
+      {isPhone && <SheetEdges />}
       <Drawer
         isShown={hasDrawer}
         splitter={hasDrawer && (isDocked || isLower('drawer')) && <PaneSplitter setting="drawerHeight" />}
@@ -148,7 +144,11 @@ function CloseButton({ pane }: { readonly pane: 'rail' | 'inspector' }) {
 
 function ConnectedGuide() {
   const { presenting, mode } = useStore(pageState);
-  return <Guide presenting={presenting} exploring={mode === 'explore'} />;
+  return (
+    <ErrorBoundary part="guide" resetKey={hasLesson(useCurrentActivity())}>
+      <Guide presenting={presenting} exploring={mode === 'explore'} />
+    </ErrorBoundary>
+  );
 }
 
 function PaneSplitter({ setting }: { readonly setting: 'drawerHeight' | 'inspectorHeight' }) {

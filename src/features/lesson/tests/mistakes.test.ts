@@ -107,7 +107,9 @@ test("a field that is indented among labels isn't taken for a label, even if its
 
 test("plain text in a Secret's data isn't blamed on kubectl's patch", () => {
   const message = 'patch: Invalid value: "": error decoding from json: illegal base64 data at input byte 4';
-  expect(refusalOf({ message, from: 0, to: 0 }).reason).toBe('base64');
+  const text = 'kind: Secret\nmetadata:\n  name: db1\ndata:\n  user: YQ==\n  password: tulip42\ntype: Opaque\n';
+  const { reason, from, to } = refusalOf({ message, from: 0, to: 0 }, text);
+  expect([reason, text.slice(from, to)]).toEqual(['base64', 'password: tulip42']);
 });
 
 test("a field that exists nowhere isn't said to be wrongly indented", async () => {

@@ -8,6 +8,7 @@ import { afterResize } from '../../../ui/watch-size.ts';
 import { Text } from '../../document/Text.tsx';
 import type { StepList } from '../model.ts';
 import { useStepKeys } from './useStepKeys.ts';
+import { useStepPager } from './useStepPager.tsx';
 import './steps.css';
 
 const numberLook = (state: string, isNow: boolean): string =>
@@ -34,33 +35,38 @@ export function Steps({ action, steps, isGrowing }: StepList) {
     box.onscroll = () => (isAtEnd.current = box.scrollTop + box.clientHeight > box.scrollHeight - 8);
     return afterResize(box, () => void (isAtEnd.current && (box.scrollTop = box.scrollHeight)));
   }, [isGrowing, steps.length]);
+  const pager = useStepPager(list, { action, steps }, selected ?? current);
   return (
-    <ol ref={list} className="account__steps" aria-label={t('label')} data-growing={isGrowing || undefined}>
-      {steps.map(({ id, text, time, state }, index) => (
-        // The button is the keyboard's way to select. The text can't be inside it, because it has buttons of its own.
-        <li
-          key={id}
-          data-state={state}
-          aria-current={id === current ? 'step' : undefined}
-          onClick={({ target }) => {
-            if (!(target as Element).closest('.account__text button')) toggle(id);
-          }}
-        >
-          <button
-            type="button"
-            className={`number ${numberLook(state, id === selected || (id === current && state !== 'blocked'))}`}
-            aria-pressed={id === selected}
-            id={`${prefix}-number-${index}`}
-            aria-labelledby={`${prefix}-number-${index} ${prefix}-${index}`}
+    <div className="account">
+      {pager.earlier}
+      <ol ref={list} className="account__steps" aria-label={t('label')} data-growing={isGrowing || undefined}>
+        {steps.map(({ id, text, time, state }, index) => (
+          // The button is the keyboard's way to select. The text can't be inside it, because it has buttons of its own.
+          <li
+            key={id}
+            data-state={state}
+            aria-current={id === current ? 'step' : undefined}
+            onClick={({ target }) => {
+              if (!(target as Element).closest('.account__text button')) toggle(id);
+            }}
           >
-            {index + 1}
-          </button>
-          <span id={`${prefix}-${index}`} className="account__text">
-            <Text text={text} />
-          </span>{' '}
-          {time && <span className="account__time">{time}</span>}
-        </li>
-      ))}
-    </ol>
+            <button
+              type="button"
+              className={`number ${numberLook(state, id === selected || (id === current && state !== 'blocked'))}`}
+              aria-pressed={id === selected}
+              id={`${prefix}-number-${index}`}
+              aria-labelledby={`${prefix}-number-${index} ${prefix}-${index}`}
+            >
+              {index + 1}
+            </button>
+            <span id={`${prefix}-${index}`} className="account__text">
+              <Text text={text} />
+            </span>{' '}
+            {time && <span className="account__time">{time}</span>}
+          </li>
+        ))}
+      </ol>
+      {pager.later}
+    </div>
   );
 }

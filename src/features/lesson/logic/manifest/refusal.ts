@@ -9,9 +9,22 @@ const MAX_LENGTH = 240;
 const ending = (text: string): string =>
   text.length > MAX_LENGTH ? `…${text.slice(-MAX_LENGTH).replace(/^\S*/, '')}` : text;
 
+/** The first entry under `data` whose value isn't base64. The API server's error doesn't name it. */
+const NOT_BASE64 =
+  /(?<=^data:.*\n(?: .*\n)*? +)[^\s#:]+: (?! *["']?(?:[\w+/]{4})*(?:[\w+/]{2}==|[\w+/]{3}=)?["']? *$).+/m;
+
 /** Shortens an error from kubectl or the API server to its field and cause, without the Go values that it quotes. */
-export function refusalOf({ message, from, to }: Range & { readonly message: string }): Mistake {
-  if (message.includes('illegal base64 data')) return { from, to, reason: 'base64', params: {} };
+export function refusalOf({ message, from, to }: Range & { readonly message: string }, text = ''): Mistake {
+  if (message.includes('illegal base64 data')) {
+    const entry = NOT_BASE64.exec(text);
+    return {
+      from,
+      to,
+      ...(entry && { from: entry.index, to: entry.index + entry[0].length }),
+      reason: 'base64',
+      params: {},
+    };
+  }
   const [, name, type, rest = ''] = FIELD_ERROR.exec(message) ?? [];
   if (name === undefined) {
     const last =

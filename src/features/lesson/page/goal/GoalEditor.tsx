@@ -34,8 +34,8 @@ interface GoalEditorProps {
 
 const changedLine = Decoration.line({ class: 'cm-changedLine' });
 
-/** When the editor's size changes, the cursor stays in sight, or else the first of the fields. */
-const subjectInSight = (fields: readonly string[] = []): Extension =>
+/** When the editor's size changes, the cursor stays in sight, or else the first of the fields, or the object's content. */
+const subjectInSight = (fields: readonly string[] = ['data', 'spec']): Extension =>
   ViewPlugin.define((view) => {
     const scroll = (): void => {
       const { doc, selection } = view.state;
@@ -43,7 +43,9 @@ const subjectInSight = (fields: readonly string[] = []): Extension =>
       const first = places.find((at) => at >= 0) ?? 0;
       const { head } = selection.main;
       // `scrollIntoView` would scroll the guide too.
-      view.scrollDOM.scrollTop = view.lineBlockAt(head || first).top - view.scrollDOM.clientHeight * (head ? 0.5 : 0.2);
+      const { top, height } = view.lineBlockAt(head || first);
+      const above = (view.scrollDOM.clientHeight - height) * (head ? 0.5 : 0.34);
+      view.scrollDOM.scrollTop = view.documentPadding.top + top - above + (above % view.defaultLineHeight);
     };
     return {
       // A file's text arrives after the editor has opened.

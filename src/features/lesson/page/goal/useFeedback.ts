@@ -26,7 +26,8 @@ export function useFeedback(
   const { t } = useTexts('goal');
   const found = useMistake(text, base);
   const stderr = isAnswered && !busy && outcome?.exitCode ? outcome.stderr : undefined;
-  const refused = found === null && stderr ? refusalOf(problems[0] ?? { message: stderr, from: 0, to: 0 }) : undefined;
+  const refused =
+    found === null && stderr ? refusalOf(problems[0] ?? { message: stderr, from: 0, to: 0 }, text) : undefined;
   // The API server accepts these, so they can't wait for Apply to fail.
   const isAccepted = found?.reason === 'duplicate' || found?.reason === 'milli';
   // What is still missing from the starting text is the task, and not a mistake.
@@ -43,6 +44,10 @@ export function useFeedback(
     const view = EditorView.findFromDOM(box.current!);
     if (view && isChecked) showNote(view, from, explains ? sentence : '');
   }, [box, isChecked, explains, from, sentence]);
+  useEffect(() => {
+    // On a phone, the note needs the room that the editor gets with the focus.
+    if (stderr && box.current!.closest('.shell--phone')) EditorView.findFromDOM(box.current!)?.focus();
+  }, [box, stderr]);
   const underlined = useMemo(() => {
     const end = Math.min(to, `${text}\n`.indexOf('\n', from));
     // An error about a whole object has its first line.

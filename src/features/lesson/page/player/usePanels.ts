@@ -29,7 +29,9 @@ export function usePanels(lesson: Lesson, at: number, isWaiting: boolean): void 
     const panel = lesson.steps[at]?.panel;
     shown.current = at;
     if (hasMoved) store().selection.getState().select(null);
-    if (panel) store().settings.getState().change({ drawerOpen: true, drawerPanel: panel });
+    // A phone has room for the goal's editor or for a panel.
+    if (lesson.steps[at]?.manifest && document.querySelector('.shell--phone')) closeDrawer();
+    else if (panel) store().settings.getState().change({ drawerOpen: true, drawerPanel: panel });
     else if (hasMoved && !keepsPanel(lesson, at)) closeDrawer();
     else if (hasMoved) nextFrame(() => isStepCutOff() && closeDrawer());
   }, [lesson, at]);

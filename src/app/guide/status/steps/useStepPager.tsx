@@ -1,0 +1,39 @@
+import { useEffect, useState, type ReactNode, type RefObject } from 'react';
+import { useTexts } from '../../../i18n/index.ts';
+import { selectStep } from '../../../kit/steps/select-step.ts';
+import { store } from '../../../state/index.ts';
+import { Icon, IconButton } from '../../../ui/index.ts';
+import { useIsHandheld } from '../../../ui/useBreakpoint.ts';
+import { watchSize } from '../../../ui/watch-size.ts';
+import type { StepList } from '../model.ts';
+
+/**
+ * On a phone, the buttons on both sides of a `list` that shows one step at a time: the `marked` one, or else the last.
+ * They select its neighbors. After the last step, nothing is selected, which returns to the present.
+ */
+export function useStepPager(
+  list: RefObject<HTMLOListElement | null>,
+  { action, steps }: Pick<StepList, 'action' | 'steps'>,
+  marked: string | undefined,
+): Readonly<Partial<Record<'earlier' | 'later', ReactNode>>> {
+  const { t } = useTexts('steps');
+  const wanted = steps.findLastIndex(({ id }) => marked === undefined || id === marked);
+  // A swipe shows another step without selecting it.
+  const [shown, setShown] = useState(wanted);
+  useEffect(() => {
+    const row = list.current!;
+    row.onscroll = () => setShown(Math.round(row.scrollLeft / row.clientWidth));
+    return watchSize(row, () => (row.scrollLeft = wanted * row.clientWidth));
+  }, [list, wanted]);
+  const button = (name: 'toEarlier' | 'toLater', at: number, isOffered: boolean) => (
+    <IconButton label={t(name)} disabled={!isOffered} onClick={() => selectStep(store(), action, steps[at]?.id, true)}>
+      <Icon name={name === 'toLater' ? 'chevronRight' : 'chevronLeft'} />
+    </IconButton>
+  );
+  if (!useIsHandheld()) return {};
+  const isSelected = store().highlight.getState().selectedStep !== undefined;
+  return {
+    earlier: button('toEarlier', shown - 1, shown > 0),
+    later: button('toLater', shown + 1, shown < steps.length - 1 || isSelected),
+  };
+}
