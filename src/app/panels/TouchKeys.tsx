@@ -1,3 +1,4 @@
+import { KeyboardOff } from 'lucide-react';
 import { useTexts } from '../i18n/index.ts';
 import { Button } from '../ui/index.ts';
 import './touch-keys.css';
@@ -15,10 +16,11 @@ const FACES = {
   down: '↓',
   left: '←',
   right: '→',
+  done: <KeyboardOff size={18} aria-hidden="true" />,
 } as const;
 
 /** What each key does, in the order in which they are shown. `done` closes the keyboard. */
-export type TouchKeyActions = Readonly<Partial<Record<keyof typeof FACES | 'done', () => void>>>;
+export type TouchKeyActions = Readonly<Partial<Record<keyof typeof FACES, () => void>>>;
 
 /** The keys that type their own sign. */
 export const signKeys = (type: (text: string) => void): TouchKeyActions =>
@@ -36,7 +38,7 @@ export function TouchKeys({ keys }: { readonly keys: TouchKeyActions }) {
           onMouseDown={(event) => event.preventDefault()}
           onClick={keys[id]}
         >
-          {id === 'done' ? t('keys.done') : FACES[id]}
+          {FACES[id]}
         </Button>
       ))}
     </div>

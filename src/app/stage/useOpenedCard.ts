@@ -5,9 +5,15 @@ import { useAppStore } from '../state/index.ts';
 import { useIsHandheld } from '../ui/useBreakpoint.ts';
 import { actingIn } from './steps/marked.ts';
 
-const CARD = /kube-scheduler|kube-controller-manager|etcd/;
+const CARDS = ['kube-scheduler', 'kube-controller-manager', 'etcd'];
 /** The names in a step's `show` of what etcd's card lists. */
 const LISTED = /^(deployment|replicaset|statefulset|daemonset|job|cronjob|hpa|horizontalpodautoscaler|image)/;
+
+/** The card that some names or IDs are about, unless they are about several. */
+function cardIn(names: readonly string[]): string | undefined {
+  const cards = CARDS.filter((card) => names.join().includes(card));
+  return cards.length === 1 ? cards[0] : undefined;
+}
 
 /**
  * The control plane's card that is open on a phone: the one that acts, has stopped, is named by the guide or holds
@@ -16,10 +22,10 @@ const LISTED = /^(deployment|replicaset|statefulset|daemonset|job|cronjob|hpa|ho
 export function useOpenedCard(): string | undefined {
   const { highlight, world } = useAppStore();
   const isHandheld = useIsHandheld();
-  const acting = useStageValue((store) => (isHandheld ? CARD.exec(actingIn(store) ?? '')?.[0] : undefined));
+  const acting = useStageValue((store) => (isHandheld ? cardIn([actingIn(store) ?? '']) : undefined));
   const shown = useStore(highlight, (state) => state.shown);
   const hasPending = useStore(world.podsByNode.cell(''), (keys) => keys.length > 0);
-  const named = CARD.exec([...useStoppedIds(), ...shown].join())?.[0];
+  const named = cardIn(useStoppedIds()) ?? cardIn(shown);
   const wanted = shown.some((name) => LISTED.test(name)) ? 'etcd' : hasPending ? 'kube-scheduler' : 'none';
   return isHandheld ? (acting ?? named ?? wanted) : undefined;
 }

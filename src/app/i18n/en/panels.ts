@@ -12,7 +12,7 @@ export const panels = {
     slash: 'Slash',
     indent: 'Indent',
     outdent: 'Outdent',
-    done: 'Done',
+    done: 'Close the keyboard',
   },
   lineage: {
     title: 'Owners and dependents',

@@ -15,7 +15,7 @@ export const panels: Translation<typeof english> = {
     slash: '슬래시',
     indent: '들여쓰기',
     outdent: '내어쓰기',
-    done: '완료',
+    done: '키보드 닫기',
   },
   lineage: {
     title: '소유자와 종속 오브젝트',

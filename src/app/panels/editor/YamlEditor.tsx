@@ -57,6 +57,7 @@ const withoutExcess = Prec.highest(
   }),
 );
 
+const keys = keymap.of([...defaultKeymap, ...historyKeymap, ...searchKeymap, indentWithTab]);
 const features = [
   lineNumbers(),
   history(),
@@ -68,6 +69,9 @@ const features = [
   EditorState.tabSize.of(2),
   withoutExcess,
 ];
+
+const named = (label: string): Extension =>
+  EditorView.contentAttributes.of({ 'aria-label': label, role: 'textbox', 'aria-multiline': 'true', tabindex: '0' });
 
 /** Applies `changes` to `text`. Joining all lines again on every keystroke would create megabytes of garbage. */
 function changedBy(text: string, changes: ChangeSet): string {
@@ -115,28 +119,11 @@ export function YamlEditor({
     const changed = EditorView.updateListener.of((update) => {
       if (update.docChanged) calls.current.onChange((held.current = changedBy(held.current, update.changes)));
     });
-    const keys = keymap.of([...defaultKeymap, ...historyKeymap, ...searchKeymap, indentWithTab]);
-    const named = EditorView.contentAttributes.of({
-      'aria-label': label,
-      role: 'textbox',
-      'aria-multiline': 'true',
-      tabindex: '0',
-    });
-    const panel = showPanel.of(keyRow && (() => ({ dom: keyRow })));
+    const own = [language ?? yaml(), named(label), showPanel.of(keyRow && (() => ({ dom: keyRow })))];
     held.current = '';
     view.current = new EditorView({
       parent: place.current!,
-      extensions: [
-        submit,
-        keys,
-        extensions ?? autocompletion(),
-        features,
-        language ?? yaml(),
-        look,
-        changed,
-        named,
-        panel,
-      ],
+      extensions: [submit, keys, extensions ?? autocompletion(), features, own, look, changed],
     });
     if (autoFocus) view.current.focus();
     return () => view.current?.destroy();

@@ -29,7 +29,7 @@ const IN_CHALLENGE: readonly InspectorTab[] = ['overview', 'yaml', 'events'];
 const tabsOf = ({ kind, key }: Target): readonly InspectorTab[] =>
   kind === 'actor' ? PROCESS : key.startsWith('nodes/') ? [...OBJECT, 'inside'] : OBJECT;
 
-interface InspectorProps {
+export interface InspectorProps {
   readonly onClose: () => void;
   readonly actions?: ReactNode;
   /** The scale buttons, for which a phone's picture has no room. */

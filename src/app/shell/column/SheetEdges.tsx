@@ -7,11 +7,11 @@ const STRIP = 12;
 /** Scrolling has ended after this long without a move. */
 const SETTLED_MS = 120;
 
+const SCROLLERS = '.guide__body, .inspector, .inspector .tabs__content, .rail__panel, [data-scrolls]';
+
 /** The part of the column that has more text than room. */
 export const scrollerIn = (column: Element): Element | undefined =>
-  [...column.querySelectorAll('.guide__body, .inspector, .inspector .tabs__content, .rail__panel')].find(
-    ({ scrollHeight, clientHeight }) => scrollHeight > clientHeight + 2,
-  );
+  [...column.querySelectorAll(SCROLLERS)].find(({ scrollHeight, clientHeight }) => scrollHeight > clientHeight + 2);
 
 /** The boxes of the lines of text in `element` that the height `y` goes through. */
 function linesAt(element: Element, y: number): DOMRect[] {

@@ -41,6 +41,9 @@ const THREE_LINES = 50;
 /** A low card of this width has etcd's name beside the desired state, which then gets the whole height. */
 const BESIDE_WIDTH = 150;
 
+/** From this height, a phone's card has two rows of workloads under its name. */
+const TWO_ROWS = 67;
+
 /** The components whose cards show their decisions. */
 const bodies: Readonly<Partial<Record<string, ComponentType<BodyProps>>>> = {
   'kube-scheduler': SchedulerBody,
@@ -70,11 +73,11 @@ const WorkingCard = memo(function WorkingCard(props: ComponentCardProps) {
   const failure = height >= TWO_LINES ? outage : undefined;
   const problem = useLeaseProblem(actor);
   const hasPending = useHasPending(id === 'kube-scheduler');
-  const sharesHead = hasPending && pendingHeightIn(height) === 0;
+  const sharesHead = hasPending && pendingHeightIn(height, isClosed) === 0;
   const hasNumbers = useNumbersIn(actor).length > 0;
   const isStore = id === 'etcd';
-  const isBeside =
-    isStore && !failure && state === 'running' && height < 80 && isClosed === undefined && width >= BESIDE_WIDTH;
+  const isLow = height < (isClosed === undefined ? 80 : TWO_ROWS);
+  const isBeside = isStore && !failure && state === 'running' && isLow && width >= BESIDE_WIDTH;
   const bodyHeight = isBeside ? height - 2 : height < TWO_LINES ? 0 : height - (height < ROOMY ? 19 : CARD_HEAD);
   const hasText = height >= TWO_LINES || width >= 200;
   const version = useActorVersion(actor);

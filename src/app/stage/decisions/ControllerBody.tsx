@@ -49,7 +49,13 @@ export function ControllerBody({ actor, role, width, height, isClosed }: BodyPro
   const autoscaling = useAutoscaling(workloads, mark);
   const sending = useSending(actor, mark);
   const isInLesson = useStageValue(isTaught);
-  if (isClosed) return !isLarge && <Heartbeats width={width} height={height} onlySilent={height < 32} />;
+  if (isClosed)
+    return (
+      <>
+        {height >= 30 && <Role role={t('shortRole.controllers')} />}
+        {!isLarge && <Heartbeats width={width} height={height} onlySilent={height < 3 * TRACE_LINE.height} />}
+      </>
+    );
   if (autoscaling) return <AutoscalerDecision {...autoscaling} width={width} height={height} />;
   const text = sending ?? (mark && { ...controllerText(mark, world, language), id: mark.id });
   if (text) {

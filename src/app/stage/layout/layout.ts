@@ -82,8 +82,8 @@ const isCompact = (size: Size): boolean => isNarrow(size) || size.height < 300;
 const isTight = (size: Size): boolean => isCompact(size) || size.height < 440;
 
 /** The height of the pending pods at the bottom of a scheduler's card, which leaves two lines for a decision. 0 if it's too low. */
-export const pendingHeightIn = (cardHeight: number): number =>
-  cardHeight < 64 ? 0 : cardHeight < 72 ? 20 : Math.max(clamp(cardHeight - 74, 26, 52), cardHeight - 90);
+export const pendingHeightIn = (cardHeight: number, isClosed = false): number =>
+  cardHeight < 64 && !isClosed ? 0 : cardHeight < 72 ? 20 : Math.max(clamp(cardHeight - 74, 26, 52), cardHeight - 90);
 
 /** A level of detail. */
 interface Level extends WorkerLevel {
@@ -143,13 +143,14 @@ function withSpacing(input: LayoutInput, layout: Layout): Layout {
 }
 
 /** From the richest to the poorest: lower cards, fewer Services, no zones, and then one node fewer at a time. */
-function* levelsOf({ workers, namesZones, subjects = [] }: LayoutInput, folded: boolean): Generator<Level> {
+function* levelsOf(input: LayoutInput, folded: boolean): Generator<Level> {
+  const { workers, subjects = [] } = input;
   if (workers.length > MAX_FITTED_NODES) return;
   yield { folded };
   yield { folded, isLow: true };
   const least = { folded, isLow: true, hasFewServices: true };
   yield least;
-  if (namesZones) yield { ...least, hasColumns: true };
+  if (input.namesZones || hasZones(input)) yield { ...least, hasColumns: true };
   yield { ...least, hidden: [] };
   if (workers.length <= PHONE_COLUMNS) yield { ...least, hidden: [], hasColumns: true };
   const names = workers.map(({ name }) => name).sort(compareNames);
@@ -250,13 +251,13 @@ const [SCHEDULER_NAME, SCHEDULER_NUMBER] = [70, 27];
  * Pending pods wait in the leading scheduler's card: at its bottom, or beside its name. They are beside the title if
  * several schedulers have low cards or no leader.
  */
-function pendingOf({ folded, frame, cards, servers, title }: ControlPlane, lane: Rect, leader = 0): Rect {
+function pendingOf({ folded, frame, cards, closed, servers, title }: ControlPlane, lane: Rect, leader = 0): Rect {
   if (folded) return { x: rightOf(title), y: 3, width: Math.min(330, Math.round(frame.width * 0.3)), height: 24 };
   const card = cards.get(cardIdOf('kube-scheduler', leader));
   if (servers.length > 1 && pendingHeightIn(card?.height ?? 0) === 0)
     return { ...title, x: rightOf(title) + 4, width: Math.min(330, frame.width - rightOf(title) - 10) };
   if (!card) return lane;
-  const height = pendingHeightIn(card.height);
+  const height = pendingHeightIn(card.height, closed?.includes('kube-scheduler'));
   if (height === 0)
     return {
       x: card.x + SCHEDULER_NAME,

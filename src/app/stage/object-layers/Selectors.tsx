@@ -7,6 +7,7 @@ import { keyOf } from '../../../read-cluster/objects.ts';
 import { bottomOf, clamp, rightOf, splitColumns, styleOf } from '../../kit/look/geometry.ts';
 import { ColorsContext, cssHue, versionOf } from '../../kit/look/workload-colors.ts';
 import { useAppStore } from '../../state/index.ts';
+import { useHidden } from '../useHidden.ts';
 import { countedSince, selectedPods } from './facts.ts';
 import { ObjectCard, PodLink, type LayerProps } from './parts.tsx';
 import { shortKey } from './read-labels.ts';
@@ -14,12 +15,13 @@ import { shortKey } from './read-labels.ts';
 /** In pixels. A card that is narrower than `WHOLE_KEYS` shortens the keys of its labels. */
 const [WIDEST, WHOLE_KEYS] = [540, 420];
 
-/** Each object's selector, with a line to every pod that it finds. A Service's lines are under the nodes already. */
+/** Each object's selector, with a line to every pod that it finds. A Service that is shown has its lines already. */
 export function Selectors({ moment, area, objects, reach }: LayerProps) {
   const { t } = useTexts('objectLayers');
   const { world } = moment;
   const fromUs = useStore(useAppStore().highlight, (state) => state.explainsFromUs);
   const colors = useContext(ColorsContext);
+  const isHidden = useHidden();
   const width = Math.min(area.width, WIDEST * objects.length);
   // A controller has a longer name than a Service, and usually one more label.
   const weights = objects.map(([, { resource }]) => (resource === 'services' ? 3 : 5));
@@ -30,7 +32,7 @@ export function Selectors({ moment, area, objects, reach }: LayerProps) {
     const color = isService ? 'var(--system)' : cssHue(pods[0] && colors.get(versionOf(pods[0])));
     const isAsDesired = isService ? count > 0 : count === desired;
     const counted = (fromUs === undefined ? undefined : countedSince(moment, record, fromUs)) ?? count;
-    const lined = isService && objects.length > 1 ? [] : pods.map(keyOf);
+    const lined = isService && objects.length > 1 && !isHidden(key) ? [] : pods.map(keyOf);
     return (
       <div key={key} style={{ '--subject': color } as CSSProperties}>
         <svg className="subject-lines" aria-hidden="true">

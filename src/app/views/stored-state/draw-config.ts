@@ -16,9 +16,10 @@ const [DOCUMENT_TITLE_HEIGHT, PANEL_TITLE_HEIGHT, NOTE_HEIGHT, GAP] = [46, 28, 1
 interface Detail {
   /**
    * Where the pods are. `tall` is `beside` with a pod's panels one under the other. The `tight` arrangements have no
-   * headline, and `tight-beside` has one panel in each pod. `low` is `beside` with a panel's note on its title's line.
+   * headline, `tight-beside` has one panel in each pod, and `tight-rows-under` only a line. `low` is `beside` with a
+   * panel's note on its title's line.
    */
-  readonly arrangement: 'tall' | 'beside' | 'low' | 'under' | 'tight-under' | 'tight-beside';
+  readonly arrangement: 'tall' | 'beside' | 'low' | 'under' | 'tight-under' | 'tight-rows-under' | 'tight-beside';
   /** How many keys the document has at most, and how many each panel. */
   readonly entries: number;
   readonly holdings: number;
@@ -74,7 +75,7 @@ function drawDocument(sheet: Sheet, facts: ConfigFacts, at: Omit<Rect, 'height'>
   const { key, kind, name, exists, entries } = facts;
   const shown = entries.slice(0, detail.entries);
   const note = !exists ? t('notFound') : entries.length === 0 ? t('noKeys') : '';
-  const isLow = detail.arrangement === 'tight-under';
+  const isLow = /^tight.*under/.test(detail.arrangement);
   const titleHeight = isLow ? 28 : DOCUMENT_TITLE_HEIGHT;
   sheet.omit('keys', entries.length - shown.length);
   const height = titleHeight + sum(shown.map(entryHeight)) + (note ? 22 : isLow ? -2 : 4);
@@ -122,14 +123,12 @@ const panelsOf = ({ holdings }: Reader): Panel[] =>
 const panelHeight = ({ holdings: { length } }: Panel, { holdings: limit, arrangement }: Detail): number =>
   PANEL_TITLE_HEIGHT + Math.min(length, limit) * 28 + (arrangement === 'low' ? 0 : NOTE_HEIGHT) + 4;
 
+const isCurrent = (holdings: readonly Holding[]): boolean => holdings.every(({ state }) => state === 'current');
+
 function drawPanel(sheet: Sheet, { kind, holdings }: Panel, box: Rect, { holdings: limit, arrangement }: Detail): void {
   const t = translate('dataView');
   const old = holdings.find(isOld);
-  const state = old
-    ? (`old.${old.kind}` as const)
-    : holdings.every((one) => one.state === 'current')
-      ? 'current'
-      : 'unknown';
+  const state = old ? (`old.${old.kind}` as const) : isCurrent(holdings) ? 'current' : 'unknown';
   const paint = old ? 'wait' : 'ink-soft';
   const [x, width] = [box.x + 8, box.width - 16];
   const shown = holdings.slice(0, limit);
@@ -168,8 +167,9 @@ function drawReader(sheet: Sheet, world: World, reader: Reader, at: Omit<Rect, '
   const t = translate('dataView');
   const { record } = reader;
   const all = panelsOf(reader);
-  const panels =
-    detail.arrangement === 'tight-beside' ? all.filter(({ holdings }) => holdings[0] === reader.holdings[0]) : all;
+  const isRow = detail.arrangement === 'tight-rows-under';
+  const isFirst = ({ holdings }: Panel): boolean => holdings[0] === reader.holdings[0];
+  const panels = isRow ? [] : detail.arrangement === 'tight-beside' ? all.filter(isFirst) : all;
   sheet.omit('details', all.length - panels.length);
   const isTall = detail.arrangement === 'tall';
   const heights = panels.map((panel) => panelHeight(panel, detail) + GAP);
@@ -185,7 +185,10 @@ function drawReader(sheet: Sheet, world: World, reader: Reader, at: Omit<Rect, '
     height: (isTall ? heights[index]! : height) - GAP,
   });
   const draw = (): void => panels.forEach((panel, index) => drawPanel(sheet, panel, boxOf(index), detail));
-  drawOpenPod(sheet, world, record, box, { note, draw });
+  const state = reader.holdings.some(isOld) ? 'oldInShort' : isCurrent(reader.holdings) ? 'current' : 'unknown';
+  const held = `${reader.holdings[0]?.name.replace(/.*\//, '')}: ${t(`held.${state}`)}`;
+  if (isRow) sheet.say(held);
+  drawOpenPod(sheet, world, record, box, { note: isRow ? held : note, draw });
   return box;
 }
 
@@ -210,7 +213,7 @@ function drawConfig(facts: ConfigFacts, world: World, room: Room, detail: Detail
     const start = isNarrow ? { x: 10, y: top + source.height } : { x: width + 2, y: top + 60 };
     const bend = isNarrow ? start.x : (width + x) / 2;
     sheet.line([start, ...down(bend, start.y, to.y), to], { ...ARROW, stroke: 'ink-soft' });
-    y += box.height + GAP;
+    y += box.height + (box.height < 40 ? 3 : GAP);
   }
   sheet.omit('pods', facts.readers.length - count);
   if (!hasHeadline) sheet.omit('details');
@@ -225,14 +228,15 @@ export function configFigure(facts: ConfigFacts, world: World): Figure {
     draw: (room, count) => drawConfig(facts, world, room, { arrangement, entries, holdings }, count),
   });
   const isMixed = new Set(facts.readers.map(({ holdings }) => holdings.some(isOld))).size > 1;
+  const hasWidePanels = facts.readers.every((reader) => panelsOf(reader).length < 2);
   const levels = (['beside', 'under'] as const).flatMap((arrangement) => [
     level(arrangement, Infinity, Infinity, 2),
     level(arrangement, 8, 3, 2),
     level(arrangement, 4, 2, 2),
+    ...(arrangement === 'under' && hasWidePanels ? [level('tight-rows-under', 1, 1, 2)] : []),
     ...(arrangement === 'under' && isMixed ? [level('tight-under', 1, 1, 2)] : []),
     level(arrangement, 2, 1, 1),
   ]);
-  const hasWidePanels = facts.readers.every((reader) => panelsOf(reader).length < 2);
   return {
     subject: facts.key,
     levels: [

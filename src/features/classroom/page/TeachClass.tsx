@@ -22,7 +22,9 @@ function ServerCommand() {
   const [isCopied, setCopied] = useState(false);
   return (
     <TeachSection icon={<Users />} title={t('title')} text={t('setUp')}>
-      <code className="card--well teach__command">{COMMAND.flatMap((part) => [<span key={part}>{part}</span>, ' '])}</code>
+      <code className="card--well teach__command">
+        {COMMAND.flatMap((part) => [<span key={part}>{part}</span>, ' '])}
+      </code>
       <Button
         aria-live="polite"
         onClick={() => void copyText(COMMAND.join(' ')).then(setCopied)}

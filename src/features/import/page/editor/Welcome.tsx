@@ -10,7 +10,7 @@ export function Welcome() {
   const { t } = useTexts('ownYaml');
   const { t: tImport } = useTexts('importing');
   return (
-    <div className="own-yaml__welcome">
+    <div className="own-yaml__welcome" data-scrolls>
       <h2>{t('examples.invitation')}</h2>
       <div className="own-yaml__buttons">
         {exampleItems(t).map(({ id, label, onSelect }) => (

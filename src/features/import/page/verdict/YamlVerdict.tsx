@@ -49,7 +49,7 @@ export function YamlVerdict({ verdict }: { readonly verdict: VerdictState }) {
       {run && facts.isPast && (
         <p className="yaml-verdict__stale">{t('past', { time: formatVirtual(facts.nowUs).slice(0, 8) })}</p>
       )}
-      <div ref={body} className="yaml-verdict__body" tabIndex={0}>
+      <div ref={body} className="yaml-verdict__body" data-scrolls tabIndex={0}>
         {findings.map((finding, index) => (
           <FindingView
             key={index}

@@ -15,9 +15,9 @@ function closeDrawer(): void {
 }
 
 /** On a phone, a panel takes its room from the step, which matters more than an earlier command's output. */
-function isStepCutOff(): boolean {
+function makeRoom(): void {
   const body = document.querySelector('.shell--phone .column:not(.column--in-drawer) .guide__body');
-  return body !== null && body.scrollHeight > body.clientHeight + 1;
+  if (body && body.scrollHeight > body.clientHeight + 1) closeDrawer();
 }
 
 /** Opens the step's panel, and closes the inspector and a panel that were about an earlier step. */
@@ -29,12 +29,15 @@ export function usePanels(lesson: Lesson, at: number, isWaiting: boolean): void 
     const panel = lesson.steps[at]?.panel;
     shown.current = at;
     if (hasMoved) store().selection.getState().select(null);
-    // A phone has room for the goal's editor or for a panel.
+    // A phone has room for a goal's editor or for a panel.
     if (lesson.steps[at]?.manifest && document.querySelector('.shell--phone')) closeDrawer();
     else if (panel) store().settings.getState().change({ drawerOpen: true, drawerPanel: panel });
     else if (hasMoved && !keepsPanel(lesson, at)) closeDrawer();
-    else if (hasMoved) nextFrame(() => isStepCutOff() && closeDrawer());
+    else if (hasMoved) nextFrame(makeRoom);
   }, [lesson, at]);
+  const isSolved = useStore(store().highlight, (state) => state.isSolved);
+  const opensTerminal = lesson.steps[at]?.panel === 'terminal' && !isWaiting;
+  useEffect(() => void ((isSolved || opensTerminal) && nextFrame(makeRoom)), [isSolved, opensTerminal, at]);
   // In slow motion, a task is complete well before its command has printed anything.
   const isAnswered = useStore(
     store().transcript,
