@@ -221,8 +221,8 @@ test('on a phone the inspector leaves the stage as it is', async () => {
   expect((await page.locator('.inspector').boundingBox())!.height).toBeGreaterThan(300);
 });
 
-test('on a phone the sheet follows the current step, until the user scrolls away', async () => {
-  const { page } = await open(390, 664, '');
+test('in a low window the list follows the current step, until the user scrolls away', async () => {
+  const { page } = await open(900, 340, '');
   const body = page.locator('.status__body');
   const showsCurrent = () =>
     body.evaluate((element) => {

@@ -50,7 +50,7 @@ function navigationFaults({ kind, line }: Step, before: Whereabouts, after: Wher
 
 async function open(seed: number) {
   const size = SIZES[seed % SIZES.length]!;
-  const touch = size.width < 800;
+  const touch = size.width < 900;
   const visit = await kubeglass.open({ size, touch, first: true, language: seed % 5 < 2 ? 'ko' : 'en' }, '');
   if (seed % 7 === 0 || seed % 7 === 3) {
     const devtools = await visit.context.newCDPSession(visit.page);

@@ -10,7 +10,7 @@ export function MoreWorkloads({ count, isBrief = false }: { readonly count: numb
     <button
       type="button"
       className="stage-more nopan"
-      aria-label={label}
+      aria-label={isBrief ? `+${count} (${label})` : label}
       title={label}
       onClick={() => navigate({ view: 'app' })}
     >

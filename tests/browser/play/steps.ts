@@ -14,6 +14,12 @@ export interface Step {
 
 export type Pick = <T>(all: readonly T[]) => T;
 
+export const PHONES = [
+  { width: 360, height: 640 },
+  { width: 390, height: 844 },
+  { width: 844, height: 390 },
+] as const;
+
 export const SIZES = [
   { width: 1280, height: 720 },
   { width: 390, height: 664 },
@@ -21,6 +27,7 @@ export const SIZES = [
   { width: 1920, height: 1080 },
   { width: 768, height: 1024 },
   { width: 360, height: 740 },
+  ...PHONES,
 ] as const;
 
 /** These take minutes, or open another window. */

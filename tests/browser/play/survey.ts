@@ -16,7 +16,7 @@ export interface Survey {
   readonly faults: readonly string[];
 }
 
-/** Finds the controls of the page's top layer, and those that are covered or that overflow. */
+/** Finds the controls of the page's top layer, those that are covered or that overflow, and a phone's sliced lines. */
 export function survey(): Survey {
   const CONTROLS =
     'button, a[href], input, select, summary, [role=button], [role=tab], [role=slider], [role^=menuitem], [role=option]';
@@ -26,6 +26,7 @@ export function survey(): Survey {
     '[role=dialog]',
     '.phone-bar[data-open=top]',
     '.shell--phone > .column:has(.inspector:not([data-tab=overview]))',
+    '.shell--phone > .column--raised',
     '.column--collapsed:not([data-panes=""])',
     '.shell--present .view-bar:is(:hover, :focus-within)',
   ];
@@ -36,7 +37,7 @@ export function survey(): Survey {
     return `${element.getAttribute('role') ?? element.localName}.${element.classList[0] ?? ''} "${text}"`;
   };
   const isStuck = (one: Element | null | undefined): boolean =>
-    !!one && (getComputedStyle(one).position === 'sticky' || isStuck(one.parentElement));
+    !!one && (getComputedStyle(one).position === 'sticky' || one.matches('.sheet-edge') || isStuck(one.parentElement));
 
   /** The part of a control that its ancestors don't clip, and whether scrolling or panning can reveal the rest. */
   function visiblePart(element: Element) {
@@ -73,6 +74,9 @@ export function survey(): Survey {
     if ([x, y].some(({ isCut, scrolls }) => isCut && !scrolls)) faults.push(`${nameOf(element)} is cut off`);
     if (element.matches('.button') && element.scrollWidth > element.clientWidth + 2)
       faults.push(`the text of ${nameOf(element)} overflows`);
+    // A word in a sentence is as large as its text, and the picture's parts are as large as their number allows.
+    if (element.matches('.shell--phone > :not(main) :is(.button, [role=tab])') && Math.min(width, height) < 23.5)
+      faults.push(`${nameOf(element)} is too small for a finger`);
     if (x.isCut || y.isCut) continue;
     const hits = [0.5, 0.3, 0.7].map((share) => {
       const point = { x: x.start + x.size * share, y: y.start + y.size * share };
@@ -91,5 +95,14 @@ export function survey(): Survey {
   if (scrollWidth > innerWidth + 1 || scrollHeight > innerHeight + 1) faults.push('the page overflows the window');
   for (const box of document.querySelectorAll('.guide__body, .rail__panel, .inspector, [role=dialog], .notice'))
     if (box.scrollWidth > box.clientWidth + 2) faults.push(`${nameOf(box)} overflows to the side`);
+  const body = layer.querySelector('.shell--phone .guide__body');
+  const [texts, range] = [document.createTreeWalker(body ?? new Text(), NodeFilter.SHOW_TEXT), document.createRange()];
+  while (texts.nextNode()) {
+    const owner = texts.currentNode.parentElement!;
+    const isSeen = (x: number, y: number) => owner.closest('p, h2, li')?.contains(document.elementFromPoint(x, y));
+    range.selectNode(texts.currentNode);
+    for (const { x, top, bottom } of range.getClientRects())
+      if (isSeen(x + 2, top + 4) !== isSeen(x + 2, bottom - 4)) faults.push(`a line of ${nameOf(owner)} is sliced`);
+  }
   return { controls, faults };
 }

@@ -46,7 +46,9 @@ export function useFit(ref: RefObject<HTMLElement | null>, document: GuideDocume
     // A bar above the document, as in homework, needs its room too.
     const bars = root.parentElement!.offsetHeight - root.offsetHeight;
     const measure = (): number => (needsControls ? heightForControls(root, body, controls) + bars : 0);
-    root.toggleAttribute('data-tight', root.closest('.shell--phone') !== null && measure() > innerHeight * PHONE_SHARE);
+    // On a phone, first the type shrinks, and then the targets.
+    for (const level of root.closest('.shell--phone') ? ['type', 'targets'] : [])
+      if (measure() > innerHeight * PHONE_SHARE) root.dataset['tight'] = level;
     setPage({ guideHeight: measure() });
   }, [ref, needsControls, controls]);
   const content = JSON.stringify([document.notice, document.step], (key, value: unknown) =>

@@ -3,7 +3,7 @@ import { Icon } from '../../ui/index.ts';
 import { watchSize } from '../../ui/watch-size.ts';
 
 /** The least height of the strip that says that there is more, in pixels. */
-const STRIP = 12;
+const STRIP = 14;
 /** Scrolling has ended after this long without a move. */
 const SETTLED_MS = 120;
 
@@ -13,12 +13,15 @@ const SCROLLERS = '.guide__body, .inspector, .inspector .tabs__content, .rail__p
 export const scrollerIn = (column: Element): Element | undefined =>
   [...column.querySelectorAll(SCROLLERS)].find(({ scrollHeight, clientHeight }) => scrollHeight > clientHeight + 2);
 
-/** The boxes of the lines of text in `element` that the height `y` goes through. */
+/** The boxes of the lines of text and the buttons in `element` that the height `y` goes through. */
 function linesAt(element: Element, y: number): DOMRect[] {
   const isCut = ({ top, bottom }: DOMRect): boolean => top < y - 1 && bottom > y + 1;
   const range = document.createRange();
   return [...element.childNodes].flatMap((node) => {
-    if (node instanceof Element) return isCut(node.getBoundingClientRect()) ? linesAt(node, y) : [];
+    if (node instanceof Element) {
+      const box = node.getBoundingClientRect();
+      return !isCut(box) ? [] : node.matches('.button, label') ? box : linesAt(node, y);
+    }
     range.selectNode(node);
     return [...range.getClientRects()].filter(isCut);
   });

@@ -122,3 +122,23 @@ test.each([...ROOMS.slice(0, 3), { width: 378, height: 290 }])(
     }
   },
 );
+
+test("on a phone, the control plane's card that opens takes the width of the others, and nothing else moves", () => {
+  const { size } = viewportOf({ width: 360, height: 353 }, undefined);
+  const ids = ['kube-scheduler', 'kube-controller-manager', 'etcd'];
+  const [resting, ...opened] = ['none', ...ids].map((id) =>
+    layoutStage({ ...shop(size, 3), fold: 'auto', opened: id }),
+  );
+  expect([resting!.folded, resting!.frame.height, resting!.hasRows]).toEqual([false, 130, true]);
+  opened.forEach(({ cards, closed, nodes, bar, wires }, at) => {
+    expect(ids.filter((id) => !closed!.includes(id))).toEqual([ids[at]]);
+    expect(new Set(ids.map((id) => cards.get(id)!.y)).size).toBe(1);
+    expect([nodes, bar, wires.get('node-3')]).toEqual([resting!.nodes, resting!.bar, resting!.wires.get('node-3')]);
+  });
+});
+
+test('on a low phone, zones stand side by side before they lose their frames', () => {
+  const { size } = viewportOf({ width: 360, height: 353 }, undefined);
+  const { zones, nodes } = layoutStage({ ...shop(size, 6), fold: 'if-needed' });
+  expect([zones.length, nodes.size]).toEqual([3, 6]);
+});

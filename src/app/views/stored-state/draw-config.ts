@@ -162,6 +162,13 @@ function drawPanel(sheet: Sheet, { kind, holdings }: Panel, box: Rect, { holding
   sheet.text(note, { x: x + inset, y, maxWidth: width - inset, ...font });
 }
 
+/** What a pod holds, in a few words: its first old value, or else its first value. */
+function rowText({ holdings }: Reader): string {
+  const old = holdings.find(isOld);
+  const state = old ? 'oldInShort' : isCurrent(holdings) ? 'current' : 'unknown';
+  return `${oneLine((old ?? holdings[0])?.value ?? '?').slice(0, 12)} · ${translate('dataView')(`held.${state}`)}`;
+}
+
 /** Draws a pod with what it holds, and returns its box. */
 function drawReader(sheet: Sheet, world: World, reader: Reader, at: Omit<Rect, 'height'>, detail: Detail): Rect {
   const t = translate('dataView');
@@ -185,8 +192,7 @@ function drawReader(sheet: Sheet, world: World, reader: Reader, at: Omit<Rect, '
     height: (isTall ? heights[index]! : height) - GAP,
   });
   const draw = (): void => panels.forEach((panel, index) => drawPanel(sheet, panel, boxOf(index), detail));
-  const state = reader.holdings.some(isOld) ? 'oldInShort' : isCurrent(reader.holdings) ? 'current' : 'unknown';
-  const held = `${reader.holdings[0]?.name.replace(/.*\//, '')}: ${t(`held.${state}`)}`;
+  const held = isRow ? rowText(reader) : '';
   if (isRow) sheet.say(held);
   drawOpenPod(sheet, world, record, box, { note: isRow ? held : note, draw });
   return box;
@@ -233,8 +239,8 @@ export function configFigure(facts: ConfigFacts, world: World): Figure {
     level(arrangement, Infinity, Infinity, 2),
     level(arrangement, 8, 3, 2),
     level(arrangement, 4, 2, 2),
-    ...(arrangement === 'under' && hasWidePanels ? [level('tight-rows-under', 1, 1, 2)] : []),
     ...(arrangement === 'under' && isMixed ? [level('tight-under', 1, 1, 2)] : []),
+    ...(arrangement === 'under' && (isMixed || hasWidePanels) ? [level('tight-rows-under', 1, 1, 2)] : []),
     level(arrangement, 2, 1, 1),
   ]);
   return {

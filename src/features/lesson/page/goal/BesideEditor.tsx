@@ -3,7 +3,7 @@ import type { ReactNode, RefObject } from 'react';
 
 interface BesideEditorProps {
   readonly label: string;
-  /** The popover stays open while the learner types in this element. */
+  /** The popover stays open while the learner types in this element, except on a phone, which has no room for both. */
   readonly editor: RefObject<HTMLElement | null>;
   readonly defaultOpen?: boolean;
   readonly children: ReactNode;
@@ -26,7 +26,8 @@ export function BesideEditor({ label, editor, defaultOpen = false, children }: B
           collisionPadding={PADDING}
           aria-label={label}
           onInteractOutside={(event) =>
-            editor.current?.querySelector('.editor')?.contains(event.target as Node) && event.preventDefault()
+            editor.current?.querySelector('.shell:not(.shell--phone) .editor')?.contains(event.target as Node) &&
+            event.preventDefault()
           }
         >
           {children}

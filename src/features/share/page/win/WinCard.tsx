@@ -22,6 +22,11 @@ function Card({ win }: { readonly win: Win }) {
   const picture = useRef<HTMLDivElement>(null);
   const [isCopied, setCopied] = useState(false);
   const [problem, setProblem] = useState<string>();
+  const note = useRef<HTMLParagraphElement>(null);
+  useEffect(
+    () => void ((isCopied || problem) && note.current!.scrollIntoView({ block: 'nearest' })),
+    [isCopied, problem],
+  );
   const { faultUs, changes } = win;
   const close = (): void => closeEnding({ faultUs, part: 'card' });
   useKeyBindings('page', { Escape: close });
@@ -62,7 +67,7 @@ function Card({ win }: { readonly win: Win }) {
             {t('close')}
           </Button>
         </div>
-        <p className="win__note" role={problem ? 'alert' : 'status'}>
+        <p ref={note} className="win__note" role={problem ? 'alert' : 'status'}>
           {problem ?? (isCopied && t(location.protocol === 'file:' ? 'copiedFile' : 'copied'))}
         </p>
       </section>
