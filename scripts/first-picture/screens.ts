@@ -35,10 +35,10 @@ export const screens: readonly Screen[] = [
     name: 'phone',
     media: phone,
     window: { width: 390, height: 700 },
-    stage: { width: 390, height: 432 },
+    stage: { width: 390, height: 390 },
     widths: [345, 510, 15],
-    heights: [360, 624, 12],
-    fits: '(345px <= width <= 510px) and (height >= 360px)',
+    heights: [352, 624, 8],
+    fits: '(345px <= width <= 510px) and (height >= 352px)',
   },
   {
     name: 'small-window',

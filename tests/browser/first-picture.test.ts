@@ -36,6 +36,7 @@ test.each([
   [1024, 700, 'en', 'dark'],
   [820, 1100, 'en', 'light'],
   [390, 664, 'ko', 'light'],
+  [360, 640, 'en', 'light'],
 ] as const)('at %i×%i (%s, %s), nothing jumps when the page takes over', async (width, height, language, theme) => {
   const { page, complaints, start } = await openPicture({
     size: { width, height },

@@ -64,6 +64,8 @@ export function SheetEdges() {
     };
     const changes = new MutationObserver(update);
     changes.observe(column.querySelector('.column__panes')!, { subtree: true, childList: true, characterData: true });
+    // A notice takes its room through a property of the column.
+    changes.observe(column, { attributeFilter: ['style'] });
     const stops = [column, column.querySelector('.column__guide')!].map((box) => watchSize(box, update));
     column.addEventListener('scroll', onScroll, true);
     return () => (
