@@ -34,11 +34,11 @@ export const screens: readonly Screen[] = [
   {
     name: 'phone',
     media: phone,
-    window: { width: 390, height: 700 },
-    stage: { width: 390, height: 390 },
+    window: { width: 390, height: 664 },
+    stage: { width: 390, height: 368 },
     widths: [345, 510, 15],
-    heights: [352, 624, 8],
-    fits: '(345px <= width <= 510px) and (height >= 352px)',
+    heights: [353, 625, 8],
+    fits: '(345px <= width <= 510px) and (height >= 352.5px)',
   },
   {
     name: 'small-window',

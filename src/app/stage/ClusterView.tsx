@@ -84,9 +84,10 @@ export function ClusterView({ minText, isReadOnly, bar }: ClusterViewProps) {
   const hasTray = useStore(store().world.poweredOff.cell(''), (names) => names.length) + useStoppedIds().length > 0;
   const hasMessageLegend = useStore(store().settings, (now) => now.instruments || now.layers.includes('messages'));
   const mayScroll = useStore(store().world.machinesByRole.cell('worker'), (names) => names.length > MAX_FITTED_NODES);
-  const isTrayInBar = !useConcealed() && size !== undefined && isLargeStage(size, minText);
-  // The strip keeps room for an empty tray, so that nothing moves when a node fails.
-  const keepsRoom = size !== undefined && !isLargeStage(size, minText);
+  const isConcealed = useConcealed();
+  const isTrayInBar = !isConcealed && size !== undefined && isLargeStage(size, minText);
+  // The strip keeps room for an empty tray, so that nothing moves when a node fails. A phone's challenge can't spare it.
+  const keepsRoom = size !== undefined && !isLargeStage(size, minText) && !(isConcealed && size.width < 560);
   const hasButtons = mayScroll || keepsRoom || (!isReadOnly && ((hasTray && !isTrayInBar) || hasMessageLegend));
   const hasFewNodes = useHasFewNodes();
   const layers = useLayers();

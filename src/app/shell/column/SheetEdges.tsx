@@ -7,7 +7,8 @@ const STRIP = 14;
 /** Scrolling has ended after this long without a move. */
 const SETTLED_MS = 120;
 
-const SCROLLERS = '.guide__body, .inspector, .inspector .tabs__content, .rail__panel, [data-scrolls]';
+const SCROLLERS =
+  '.guide__body, .shell--writing .guide__text, .inspector, .inspector .tabs__content, .rail__panel, [data-scrolls]';
 
 /** The part of the column that has more text than room. */
 export const scrollerIn = (column: Element): Element | undefined =>
@@ -20,7 +21,9 @@ function linesAt(element: Element, y: number): DOMRect[] {
   return [...element.childNodes].flatMap((node) => {
     if (node instanceof Element) {
       const box = node.getBoundingClientRect();
-      return !isCut(box) ? [] : node.matches('.button, label') ? box : linesAt(node, y);
+      if (node.matches('.button, label, p[class*=tone--]') && box.height < 64) return isCut(box) ? box : [];
+      // A step's text overflows its box.
+      return isCut(box) || node.matches('.guide__step') ? linesAt(node, y) : [];
     }
     range.selectNode(node);
     return [...range.getClientRects()].filter(isCut);
@@ -30,7 +33,12 @@ function linesAt(element: Element, y: number): DOMRect[] {
 /** Where text disappears: under a control that sticks to the scroller's edge, or at that edge. Undefined if none does. */
 function endOf(scroller: Element): number | undefined {
   const parts = [...scroller.querySelectorAll(':scope > *, .guide__step > *')];
-  const stuck = parts.find((one) => getComputedStyle(one).position === 'sticky');
+  const stuck = parts.find(
+    (one) =>
+      one.previousElementSibling &&
+      getComputedStyle(one).position === 'sticky' &&
+      getComputedStyle(one).bottom !== 'auto',
+  );
   const top = stuck?.getBoundingClientRect().top ?? Infinity;
   if (stuck && top < stuck.previousElementSibling!.getBoundingClientRect().bottom - 1) return top;
   const isAtEnd = stuck === parts.at(-1) || scroller.scrollTop + scroller.clientHeight > scroller.scrollHeight - 3;
