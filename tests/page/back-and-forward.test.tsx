@@ -158,7 +158,9 @@ test("a reload keeps a story, and the way back from its cluster to the user's", 
 test('on a phone, Back closes a menu or the terminal, and typed YAML outlasts its dialog', async () => {
   const app = await openApp({ first: true, hash: '', size: phone });
   const media = matchMedia;
-  vi.stubGlobal('matchMedia', (query: string) => (query === '(pointer: coarse)' ? { matches: true } : media(query)));
+  vi.stubGlobal('matchMedia', (query: string) =>
+    query === '(pointer: coarse)' ? Object.assign(media(query), { matches: true }) : media(query),
+  );
   onTestFinished(() => void vi.stubGlobal('matchMedia', media));
   await press('Menu');
   await press('More');

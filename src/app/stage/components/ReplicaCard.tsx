@@ -11,6 +11,7 @@ import { ComponentFailureStatus } from '../failures/ComponentFailureStatus.tsx';
 import { useHasLostLease } from '../../kit/failures/lost-lease.ts';
 import { leadsIn } from '../../../read-cluster/outage.ts';
 import { useApiOutage, useOutage } from '../../kit/failures/useOutage.ts';
+import { pendingHeightIn } from '../layout/layout.ts';
 import { placeOf } from '../layout/route.ts';
 import { textWidth } from '../../kit/look/text-width.ts';
 import { Card, CARD_HEAD, ROOMY } from './Card.tsx';
@@ -104,7 +105,13 @@ export const ReplicaCard = memo(function ReplicaCard({ actor, width, height }: C
       {isLeader && !hasTagInHead && <LeaderTag />}
       {isStandby && <Standby />}
       {isWorking && !isStandby && bodyHeight >= 15 && (
-        <Work actor={actor} role={role} width={width - SIDES} height={bodyHeight} />
+        <Work
+          actor={actor}
+          role={role}
+          width={width - SIDES}
+          height={bodyHeight}
+          queueHeight={pendingHeightIn(height)}
+        />
       )}
     </Card>
   );
