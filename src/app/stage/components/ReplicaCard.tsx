@@ -67,6 +67,7 @@ export const ReplicaCard = memo(function ReplicaCard({ actor, width, height }: C
   // The tag leaves room for a number, so that it doesn't move when one comes.
   const hasTagInHead = isLeader && width - SIDES - NUMBER_WIDTH - textWidth(title) >= TAG_WIDTH;
   const bodyHeight = height - (height < ROOMY ? 17 : HEAD) - (isLeader && !hasTagInHead ? ROLE_HEIGHT : 0);
+  const body = { width: width - SIDES, height: bodyHeight, queueHeight: pendingHeightIn(height) };
   return (
     <Card
       subject={actor}
@@ -104,15 +105,7 @@ export const ReplicaCard = memo(function ReplicaCard({ actor, width, height }: C
       )}
       {isLeader && !hasTagInHead && <LeaderTag />}
       {isStandby && <Standby />}
-      {isWorking && !isStandby && bodyHeight >= 15 && (
-        <Work
-          actor={actor}
-          role={role}
-          width={width - SIDES}
-          height={bodyHeight}
-          queueHeight={pendingHeightIn(height)}
-        />
-      )}
+      {isWorking && !isStandby && bodyHeight >= 15 && <Work actor={actor} role={role} {...body} />}
     </Card>
   );
 });
