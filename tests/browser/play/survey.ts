@@ -30,8 +30,6 @@ export function survey(): Survey {
     '.column--collapsed:not([data-panes=""])',
     '.shell--present .view-bar:is(:hover, :focus-within)',
   ];
-  // A stage that is too tall pans, and has a button for that.
-  const PANS = '.explore .react-flow, .stage__graph:has(.stage__toolbar) .react-flow';
   const AREAS = '.notices, .guide, .column__pane, .drawer, .time-bar, .view-bar, main, header';
   const layer = LAYERS.map((one) => [...document.querySelectorAll(one)].at(-1)).find(Boolean) ?? document.body;
   const nameOf = (element: Element): string => {
@@ -53,7 +51,7 @@ export function survey(): Survey {
       for (const axis of axes) {
         const [start, end, overflow] = axis.side;
         if (style[overflow] === 'visible' || style.display === 'contents') continue;
-        axis.scrolls ||= /auto|scroll/.test(style[overflow]) || outer.matches(PANS);
+        axis.scrolls ||= /auto|scroll/.test(style[overflow]) || outer.matches('.explore .react-flow');
         [axis.from, axis.to] = [Math.max(axis.from, bounds[start]), Math.min(axis.to, bounds[end])];
       }
       if (style.position === 'fixed') break;
