@@ -14,6 +14,7 @@ const measurements = {
   load: measureLoad,
   opening: measureOpening,
   drag: async (browser, address) => (await import('./bench-first-drag.ts')).measureFirstDrag(browser, address),
+  unattended: async (browser, address) => (await import('./bench-unattended.ts')).measureUnattended(browser, address),
   minutes: measureMinutes,
   small: (browser, address) => measureUpdate(browser, address, { nodes: 20, pods: 300, view: process.argv[3] }),
   middle: (browser, address) => measureUpdate(browser, address, { nodes: 60, pods: 2_000 }),

@@ -8,7 +8,7 @@ import { wakeUps } from './engine.ts';
 import { cold, reopen } from './fresh-process.ts';
 import { http, terminal } from './http.ts';
 import { packageSize } from './package.ts';
-import { download, fleet, load, middle, newcomer, overload, page, startup, views, world } from './page.ts';
+import { download, fleet, load, middle, newcomer, overload, page, startup, unattended, views, world } from './page.ts';
 import { fork } from './replay.ts';
 import { running } from './running.ts';
 import { scheduler } from './scheduler.ts';
@@ -43,6 +43,7 @@ const benches: Benchmarks = {
   package: packageSize,
   download,
   startup,
+  unattended,
   load,
   newcomer,
   overload,
@@ -56,6 +57,7 @@ const benches: Benchmarks = {
 const inBrowser = [
   'download',
   'startup',
+  'unattended',
   'load',
   'newcomer',
   'overload',

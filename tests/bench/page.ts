@@ -33,6 +33,14 @@ export function startup(): Figure[] {
   ];
 }
 
+export function unattended(): Figure[] {
+  const { running, paused } = inBrowser('unattended');
+  return [
+    { name: 'the whole browser while the shop runs untouched', value: running, unit: '% of a core', target: '≤ 40' },
+    { name: '… while it is paused or resting', value: paused, unit: '% of a core', target: '≤ 1' },
+  ];
+}
+
 export function load(): Figure[] {
   const { interactiveMs, longestTaskMs } = inBrowser('load');
   return [
