@@ -1,11 +1,13 @@
-import { execFileSync } from 'node:child_process';
-import { cpuSeconds } from '../../../../tests/bench/cpu.ts';
+import { execFileSync, spawnSync } from 'node:child_process';
+import { cpuSeconds, REPORT } from '../../../../tests/bench/cpu.ts';
 import type { Figure } from '../../../../tests/bench/table.ts';
 import { sixNodes } from '../../../../tests/harness/dumps.ts';
 import type { SessionFile } from '../../../protocol/index.ts';
 import { HeadlessCluster } from '../../../session/index.ts';
+import type { Finding } from '../command/check-report.ts';
 import { runImport } from '../logic/index.ts';
 import type { ImportFile, ImportOptions } from '../logic/types.ts';
+import { faultyApp } from './faulty-app.ts';
 
 const REPLICAS = 10;
 
@@ -57,4 +59,31 @@ function verdict(): Figure {
   return { name: 'from pasting ten objects to the verdict, median of five', value, unit: 'ms', target: '≤ 3,000' };
 }
 
-export const benchmarks = { import: importing, verdict };
+/** The CPU seconds of the built command in a new process, with its fixes tested. */
+function checkSeconds(deployments: number, mistakes: number): number {
+  const words = ['--import', REPORT, 'bin/kubeglass.mjs', 'check', '--json', '-'];
+  const { stdout } = spawnSync(process.execPath, words, { input: faultyApp(deployments, mistakes), encoding: 'utf8' });
+  const lines = stdout.trim().split('\n');
+  const { user, system } = JSON.parse(lines.pop()!) as NodeJS.CpuUsage;
+  const { findings } = JSON.parse(lines.join('\n')) as { findings: readonly Finding[] };
+  // The rejected Deployment hides the mistake in a Service's selector.
+  if (findings.length < mistakes - 1 || !findings[0]?.fixes.length)
+    throw new Error(`check didn't report the mistakes with their fixes:\n${stdout}`);
+  return (user + system) / 1e6;
+}
+
+function check(): Figure[] {
+  // In a checkout, the first command also bundles the sources.
+  checkSeconds(2, 1);
+  return [
+    { name: 'kubeglass check, 15 Deployments with one mistake', value: checkSeconds(15, 1), unit: 'CPU s', target: '' },
+    {
+      name: 'the same, 150 Deployments with ten mistakes',
+      value: checkSeconds(150, 10),
+      unit: 'CPU s',
+      target: '≤ 30',
+    },
+  ];
+}
+
+export const benchmarks = { import: importing, verdict, check };
