@@ -45,6 +45,20 @@ test('every variable that a style sheet needs is defined', () => {
   expect(used.filter((one) => !defined.has(one.split(': ')[1]!))).toEqual([]);
 });
 
+// Chromium restyles everything inside such an element whenever a node is added or removed there. See `usePageClass`.
+test('no rule styles the inside of an element around the stage by what that element has', () => {
+  const aroundStage = /(^|[\s(,])(html|body|#root|#stage|\.stage|\.shell(--[\w-]+|__stage|__view)?)(?![\w-])/;
+  const restylesInside = (file: string): string[] => {
+    // Without the arguments of pseudo-classes, spaces and commas only separate compound selectors.
+    let css = read(file).replace(/\/\*[^]*?\*\/|@media print \{[^]*?\n\}/g, '');
+    while (/\([^()]*\)/.test(css))
+      css = css.replace(/\(([^()]*)\)/g, (_, inside) => (/:has/.test(inside) ? ':has' : ''));
+    const found = css.match(/[^\s,{};]*:has[^\s,{]*(\s+[^\s{]|\s*\{[^{}]*\{)/g) ?? [];
+    return found.filter((selector) => aroundStage.test(selector.split(':has')[0]!));
+  };
+  expect(sheets.flatMap((file) => restylesInside(file).map((selector) => `${file}: ${selector}`))).toEqual([]);
+});
+
 function luminanceOf(hex: string): number {
   const [red, green, blue] = hex.match(/\w\w/g)!.map((channel) => {
     const value = parseInt(channel, 16) / 255;

@@ -6,6 +6,7 @@ import { describeFault } from '../kit/faults/index.ts';
 import { store, usersIn, type Notice } from '../state/index.ts';
 import { Button, IconButton } from '../ui/Button.tsx';
 import { copyText } from '../ui/copy-text.ts';
+import { usePageClass } from '../ui/usePageClass.ts';
 import { Icon } from '../ui/Icon.tsx';
 import { afterResize } from '../ui/watch-size.ts';
 import { NoticeText } from './NoticeText.tsx';
@@ -94,10 +95,7 @@ function raise(element: HTMLElement | null): void {
 /** The notices about work that isn't being saved, for a dialog to show above itself. */
 export function StorageWarnings() {
   const notices = useStore(store().notices, (state) => state.notices);
-  useEffect(() => {
-    document.body.classList.add('has-storage-warnings');
-    return () => document.body.classList.remove('has-storage-warnings');
-  }, []);
+  usePageClass('has-storage-warnings');
   return (
     <div className="storage-warnings" ref={raise}>
       {notices.map((notice) => notice.unsaved && <NoticeCard key={notice.id} notice={notice} presenting={false} />)}

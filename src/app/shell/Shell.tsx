@@ -5,6 +5,7 @@ import { pageState, store } from '../state/index.ts';
 import { afterFirstPicture } from '../ui/first-picture.ts';
 import { lazy } from '../ui/lazy.tsx';
 import { useBreakpoint } from '../ui/useBreakpoint.ts';
+import { usePageClass } from '../ui/usePageClass.ts';
 import { Column } from './column/Column.tsx';
 import { GuideLink } from './column/GuideLink.tsx';
 import { usePanes } from './column/panes.ts';
@@ -63,6 +64,7 @@ function Frame() {
   usePanelLink();
   useOutOfSight(embed !== undefined);
   const isPhone = screen.isHandheld && !embed && !presenting;
+  usePageClass('on-phone', isPhone);
   const isWriting = useIsWriting(useBreakpoint('touch') && isPhone, screen.hasKeyboard);
   const isTyping = isWriting || (screen.hasKeyboard && !embed && panes.includes('drawer'));
   // Learn and Teach are long lists that say nothing about the picture.

@@ -17,3 +17,4 @@ export { Slider, type SliderProps } from './Slider.tsx';
 export { Tabs, type Tab, type TabsProps } from './Tabs.tsx';
 export { whenNear } from './when-near.ts';
 export { useThrottled } from './useThrottled.ts';
+export { usePageClass } from './usePageClass.ts';

@@ -1,7 +1,7 @@
 import { RotateCcw } from 'lucide-react';
 import { useRef, type CSSProperties, type RefObject } from 'react';
 import { useTexts } from '../../i18n/index.ts';
-import { Button, Icon, IconButton, useKeyBindings } from '../../ui/index.ts';
+import { Button, Icon, IconButton, useKeyBindings, usePageClass } from '../../ui/index.ts';
 import { BlockView } from './Blocks.tsx';
 import { useBodyBounds } from './body-bounds.ts';
 import { useHeadline } from './headline.ts';
@@ -44,12 +44,13 @@ export function DocumentView({ document, ref }: DocumentViewProps) {
   const isCaption = source === 'storm';
   useHeadline(root, isCaption ? step.id : undefined);
   useBodyBounds(body);
+  usePageClass('loads-lesson', source === 'lesson' && loading === true);
   return (
     <section ref={root} className="guide__document" data-source={source} aria-label={label} {...focusTracking}>
       <Header document={document} />
       <div ref={body} className="guide__body" tabIndex={0}>
         <GlossaryContext value={teaches || isCaption}>
-          <div className="guide__step" data-loading={loading ? source : undefined}>
+          <div className="guide__step">
             <div
               className="guide__text"
               aria-live="polite"

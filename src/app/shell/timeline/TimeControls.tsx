@@ -127,17 +127,20 @@ function Digits() {
   const { playback } = store();
   const span = useRef<HTMLSpanElement>(null);
   useLayoutEffect(() => {
-    const { style, dataset, firstChild: whole } = span.current!;
+    const { style, dataset, firstChild: hidden } = span.current!;
+    // Replacing the text node would make the browser check every `:has()` rule above it.
+    const whole = hidden!.appendChild(new Text());
     const write = (): void => {
       const us = viewUs(playback.getState());
       const [digits, short] = [formatVirtual(us), clockText(us)];
-      if (whole!.textContent === digits) return;
+      if (whole.data === digits) return;
       if (dataset['text']?.length !== short.length) style.width = `${Math.max(4.5, short.length - 0.5)}ch`;
       Object.assign(dataset, { text: short, fraction: digits.slice(-4) });
-      whole!.textContent = digits;
+      whole.data = digits;
     };
     write();
-    return playback.subscribe(write);
+    const stop = playback.subscribe(write);
+    return () => (stop(), whole.remove());
   }, [playback]);
   return (
     <span ref={span} className="time__digits">

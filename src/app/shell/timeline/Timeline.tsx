@@ -4,7 +4,7 @@ import type { Bookmark } from '../../../protocol/index.ts';
 import { clockText, formatVirtual, useTexts } from '../../i18n/index.ts';
 import { store, isPast, navigate, pageState, viewUs, viewUsEvery, type PlaybackState } from '../../state/index.ts';
 import { withClusters } from '../../state/activities/slide-clusters.ts';
-import { Button, Slider } from '../../ui/index.ts';
+import { Button, Slider, usePageClass } from '../../ui/index.ts';
 import { Forgotten } from './Forgotten.tsx';
 import { stepOf } from './axis.ts';
 import { closeLook } from '../../state/time/close-look.ts';
@@ -153,6 +153,7 @@ export function ToPresent() {
   const past = useStore(store().playback, isPast);
   // A lesson's step that looks back returns by itself, and the button would cover its picture.
   const looksBack = useStore(store().lesson, (lesson) => lesson.looksBack);
+  usePageClass('shows-to-present', past && !looksBack);
   if (!past || looksBack) return null;
   return (
     <Button look="primary" onClick={() => store().toPresent()} className="to-present">

@@ -1,10 +1,10 @@
-import { useEffect, useEffectEvent, useLayoutEffect, useState, type KeyboardEvent, type SyntheticEvent } from 'react';
+import { useEffect, useEffectEvent, useState, type KeyboardEvent, type SyntheticEvent } from 'react';
 import { useStore } from 'zustand';
 import type { OwnBookmark } from '../../../protocol/index.ts';
 import { viewOfScene } from '../../../protocol/teaching/stage-names.ts';
 import { formatVirtual, useTexts } from '../../../app/i18n/index.ts';
 import { AppStoreContext, navigate, SCRIPTED, store, type Store, viewUs } from '../../../app/state/index.ts';
-import { Button } from '../../../app/ui/index.ts';
+import { Button, usePageClass } from '../../../app/ui/index.ts';
 import { Stage } from '../../../app/view-frame/Stage.tsx';
 import { contextOf, NO_SLIDE, type SlideContext } from '../../slides/page/slide-context.ts';
 import { SlideStore } from './slide-store.ts';
@@ -58,18 +58,10 @@ export function SlideStage() {
   const isCovered = slide?.covered === true && !open;
   const own = useSlideStore(isShown);
   useSharedMoment(isShown && !isCovered && cluster === undefined ? slide : undefined, contextOf(slides ?? [], at));
-  useHiddenPageStage(isShown && (isCovered || typeof cluster === 'object'));
+  usePageClass('shows-slide-stage', isShown && (isCovered || typeof cluster === 'object'));
   if (!isShown) return null;
   if (isCovered) return <p className="slide-stage slide-stage__wait">{t('stage.covered')}</p>;
   return typeof cluster === 'object' ? <div className="slide-stage">{own && <OwnStage own={own} />}</div> : null;
-}
-
-function useHiddenPageStage(isHidden: boolean): void {
-  useLayoutEffect(() => {
-    const { classList } = document.documentElement;
-    classList.toggle('shows-slide-stage', isHidden);
-    return () => classList.remove('shows-slide-stage');
-  }, [isHidden]);
 }
 
 /** The store that has the slide's own cluster. It starts when it is first shown, and rests while it isn't. */

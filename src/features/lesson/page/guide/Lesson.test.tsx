@@ -32,11 +32,11 @@ test('a lesson is marked as loading until its first step, whose slider shows the
   const step = `check: [{get: pods, count: 3, otherwise: Not three yet.}]
 slider: {label: Replicas, object: deployment/web, field: spec.replicas, min: 0, max: 4}
 solution: kubectl scale deploy web --replicas=3`;
-  const { shows, container } = await open(webLesson(['Scale\n\nThe slider runs `kubectl scale`.', step]));
-  // The style sheet hides the stage for this attribute.
-  expect(container.querySelector('[data-loading=lesson]')).not.toBeNull();
+  const { shows } = await open(webLesson(['Scale\n\nThe slider runs `kubectl scale`.', step]));
+  // The style sheet hides the stage for this class.
+  expect(document.querySelector('.loads-lesson')).not.toBeNull();
   await shows('kubectl scale deployment/web --replicas=');
-  expect(container.querySelector('[data-loading]')).toBeNull();
+  expect(document.querySelector('.loads-lesson')).toBeNull();
 });
 
 test('a prediction, a task with hints and a slider, and the result', async () => {

@@ -3,7 +3,7 @@ import { useLanguage, useTexts } from '../../../../app/i18n/index.ts';
 import { closePane } from '../../../../app/shell/column/panes.ts';
 import { showLearnSection } from '../../../../app/shell/rail/learn-link.ts';
 import { useScreen } from '../../../../app/shell/useScreen.ts';
-import { Button, Icon, useKeyBindings } from '../../../../app/ui/index.ts';
+import { Button, Icon, useKeyBindings, usePageClass } from '../../../../app/ui/index.ts';
 import { course as lessons } from '../course/catalog.ts';
 import { challenges, chapters, countFinished, entriesOf, type CourseChapter } from '../course/chapters.ts';
 import { ExamLinks } from '../exams/ExamList.tsx';
@@ -28,6 +28,7 @@ function Chapters() {
   const course = useCourse();
   const ref = useRef<HTMLElement>(null);
   useKeyBindings('page', { Escape: close });
+  usePageClass('shows-course-map');
   useLayoutEffect(() => {
     const covered = ref.current!.previousElementSibling;
     covered?.toggleAttribute('inert', true);

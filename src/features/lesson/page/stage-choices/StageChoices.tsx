@@ -4,6 +4,7 @@ import { useTexts } from '../../../../app/i18n/index.ts';
 import { styleOf } from '../../../../app/kit/look/geometry.ts';
 import { letterOf, verdictOf, type Question, type QuestionFormProps } from '../../../../app/guide/document/model.ts';
 import { GlossaryContext, Text } from '../../../../app/guide/document/Text.tsx';
+import { usePageClass } from '../../../../app/ui/index.ts';
 import { placeLetter, placeNote, stemOf } from './places.ts';
 import { boxIn, surroundingsOf, type ChoiceTarget } from './targets.ts';
 import { useTargetPresses, useTargets } from './useTargets.ts';
@@ -32,6 +33,9 @@ export function StageChoices({ question, selected, onSelect }: QuestionFormProps
   const { choices, answer, correct, explanation } = question;
   const found = useTargets(choices);
   const { stage, targets } = found;
+  const states = targets.map(({ index }) => stateOf(choices[index]!.id, question, selected));
+  usePageClass('has-choices', targets.length > 0);
+  usePageClass('has-open-choices', states.includes('open'));
   const moment = `${selected} ${answer} ${correct}`;
   const [pressed, setPressed] = useState<{ readonly element: Element; readonly missedAt?: string }>();
   useTargetPresses(found, (element, target) => {
@@ -66,13 +70,7 @@ export function StageChoices({ question, selected, onSelect }: QuestionFormProps
   const layer = stage && (
     <div className="stage-choices" aria-hidden="true">
       {targets.map((target, at) => (
-        <Outline
-          key={at}
-          stage={stage}
-          targets={targets}
-          target={target}
-          state={stateOf(choices[target.index]!.id, question, selected)}
-        />
+        <Outline key={at} stage={stage} targets={targets} target={target} state={states[at]!} />
       ))}
       <GlossaryContext value={false}>{noteOn(stage)}</GlossaryContext>
     </div>
@@ -117,6 +115,7 @@ interface NoteProps extends MarkProps {
 
 function Note({ stage, targets, element, state, children }: NoteProps) {
   const [note, stem] = [useRef<HTMLParagraphElement>(null), useRef<SVGPathElement>(null)];
+  usePageClass('explains-choice', state === 'correct' || state === 'incorrect');
   useLayoutEffect(() => {
     const box = boxIn(stage, element);
     const { style } = note.current!;

@@ -3,7 +3,7 @@ import { useStore } from 'zustand';
 import { Text } from '../../../../app/guide/document/Text.tsx';
 import { formatVirtual, useLanguage, useTexts, type Language } from '../../../../app/i18n/index.ts';
 import { AppStoreContext, navigate, pageState, store, type Store, viewUs } from '../../../../app/state/index.ts';
-import { Icon, IconButton, Slider } from '../../../../app/ui/index.ts';
+import { Icon, IconButton, Slider, usePageClass } from '../../../../app/ui/index.ts';
 import { Stage } from '../../../../app/view-frame/Stage.tsx';
 import { ViewSelect } from '../../../../app/views/ViewSelect.tsx';
 import type { TaskTest } from '../../logic/schema.ts';
@@ -58,6 +58,7 @@ function WatchedTest({ player, watched }: WatchedProps) {
   const text = textAt(player, at, useLanguage());
   const view = useStore(store().view, ({ name }) => name);
   const isLarge = useStore(pageState, ({ presenting }) => presenting);
+  usePageClass('shows-test');
   usePlayback(copy, result, watched);
   useRoomFor(player.lesson.steps[at]!.tests[index]!);
   return (

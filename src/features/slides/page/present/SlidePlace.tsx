@@ -3,7 +3,7 @@ import { useEffect, useRef, useState } from 'react';
 import { useStore } from 'zustand';
 import { useTexts } from '../../../../app/i18n/index.ts';
 import { navigate, pageState, store } from '../../../../app/state/index.ts';
-import { Button, isPressedIn, takesKey, useKeyBindings } from '../../../../app/ui/index.ts';
+import { Button, isPressedIn, takesKey, useKeyBindings, usePageClass } from '../../../../app/ui/index.ts';
 import { playerOf } from '../deck-player.ts';
 import { goToSlide } from './controls.ts';
 
@@ -48,6 +48,7 @@ export function SlidePlace({ count }: { readonly count: number }) {
   const typed = useTypedNumber();
   useKeyBindings('presenting', { Home: () => goToSlide(store(), 1), End: () => goToSlide(store(), count) });
   useKeyBindings('overlay', { o: (event) => isForSlides(event) && void toggleOverview() });
+  usePageClass('loads-slide', next !== undefined);
   const Sign = next === undefined ? LayoutGrid : LoaderCircle;
   return (
     <Button
