@@ -28,6 +28,7 @@ import {
 import { warnAboutEviction } from './app/state/storage/eviction.ts';
 import { createAppStore, keep, kept } from './app/state/index.ts';
 import { createServerFeed, withServerFeed } from './app/state/activities/server-feed.ts';
+import { restWhenUnattended } from './app/state/time/rest.ts';
 import { expectFirstPicture } from './app/ui/first-picture.ts';
 import { styleNonce } from './app/ui/style-nonce.ts';
 import { loadTypefaces } from './app/ui/typefaces.ts';
@@ -96,6 +97,7 @@ const stopWaiting = store.playback.subscribe(({ ready }) => {
   nextFrame(() => afterFrame(pictured));
 });
 openScripting(store);
+restWhenUnattended(store);
 warnAboutEviction(store);
 onFailedDownload(() =>
   store.tell({ tone: 'error', key: 'page-download-failed', params: {}, reloads: () => location.reload() }),

@@ -27,6 +27,8 @@ function percentiles(values: readonly number[]): Percentiles {
  * processing the host's frames between them.
  */
 export class FrameStatistics implements FrameWatcher {
+  /** A script that has asked for statistics expects frames from a still page too. */
+  isAwake = false;
   private work: number[] = [];
   private intervals: number[] = [];
   private lastMs = 0;
@@ -41,6 +43,7 @@ export class FrameStatistics implements FrameWatcher {
 
   take(): FrameStats {
     const stats = { frames: this.work.length, work: percentiles(this.work), interval: percentiles(this.intervals) };
+    this.isAwake = true;
     this.work = [];
     this.intervals = [];
     return stats;
@@ -51,6 +54,10 @@ export class FrameStatistics implements FrameWatcher {
     this.lastMs = nowMs;
     this.startMs = performance.now();
     if (this.intervals.length > KEPT) this.intervals.shift();
+  }
+
+  stopped(): void {
+    this.lastMs = 0;
   }
 
   done(): void {

@@ -1,8 +1,9 @@
 import type { ClockCommand, CommandResult, SimulationCommand } from '../protocol/index.ts';
 import { viewUs, type Store } from './state/index.ts';
+import { keepAwake, wake } from './state/time/rest.ts';
 import { FrameStatistics, type FrameStats } from './frame-statistics.ts';
 import { afterFirstPicture } from './ui/first-picture.ts';
-import { watchFrames } from './ui/frames.ts';
+import { wakeFrames, watchFrames } from './ui/frames.ts';
 
 export type ScriptCommand =
   SimulationCommand | ClockCommand | { readonly type: 'seek'; readonly virtualTimeMs: number };
@@ -83,12 +84,14 @@ function when(
     };
     const timer = setTimeout(() => end(() => reject(new Error(`when: not true after ${timeoutMs} ms`))), timeoutMs);
     const unsubscribe = store.playback.subscribe(check);
+    const letRest = keepAwake();
     let over = false;
     const end = (finish: () => void): void => {
       if (over) return;
       over = true;
       clearTimeout(timer);
       unsubscribe();
+      letRest();
       finish();
     };
     check();
@@ -122,6 +125,7 @@ class Commands {
 
   async carryOut(command: ScriptCommand): Promise<CommandResult | undefined> {
     if (!this.checks) await this.load();
+    wake();
     return run(this.store, command, this.checks!);
   }
 }
@@ -157,7 +161,7 @@ export function openScripting(store: Store): void {
     command: (command) => commands.carryOut(command),
     state: () => complete(store, commands),
     when: (predicate, options = {}) => when(store, commands, predicate, options.timeoutMs ?? 60_000),
-    frameStats: () => statistics.take(),
+    frameStats: () => (wakeFrames(), statistics.take()),
   };
   Object.assign(window, { kubeglass: scripting });
 }

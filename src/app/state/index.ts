@@ -32,3 +32,4 @@ export { useLocked, useMayChange } from './hooks/use-locked.ts';
 export { keep, kept } from './storage/local-storage.ts';
 export { isHighlighted, refersTo } from './navigation/highlight.ts';
 export { dataViewOf, isOwnConfig } from './navigation/stage-view.ts';
+export { keepAwake } from './time/rest.ts';

@@ -1,9 +1,17 @@
 const HIDDEN_MS = 100;
+/** Frames go on for this long after the page's last change, which covers its transitions and fades. */
+const STILL_MS = 2_000;
+/** What can change a canvas without changing an element. */
+const INPUT = ['pointermove', 'pointerdown', 'keydown', 'wheel', 'resize', 'scroll'];
 
 /** Notified when each frame begins, with its time in real ms, and after the browser has rendered it. */
 export interface FrameWatcher {
+  /** True if it needs frames even from a page that is still. */
+  readonly isAwake: boolean;
   begun(nowMs: number): void;
   done(): void;
+  /** No frame follows until the page changes. */
+  stopped(): void;
 }
 
 /** The four phases of a browser frame: state changes, `nextFrame` callbacks, drawing, and work deferred until after. */
@@ -16,12 +24,20 @@ let isAsked = false;
 let isDrawing = false;
 /** A message posted on this channel during a frame arrives after that frame. */
 let channel: MessageChannel | undefined;
+/** Notices the next change of a still page. */
+let changes: MutationObserver | undefined;
+let changedMs = 0;
 
-function ask(): void {
+/** Asks for frames, because something has changed. */
+export function wakeFrames(): void {
+  changedMs = performance.now();
   if (isAsked) return;
   isAsked = true;
   requestAnimationFrame(frame);
+  changes?.disconnect();
   if (channel) return;
+  changes = new MutationObserver(wakeFrames);
+  for (const type of INPUT) addEventListener(type, wakeFrames, { capture: true, passive: true });
   channel = new MessageChannel();
   channel.port1.onmessage = done;
   document.addEventListener('visibilitychange', callWaiting);
@@ -30,8 +46,12 @@ function ask(): void {
 function frame(nowMs: number): void {
   watcher?.begun(nowMs);
   channel!.port2.postMessage(null);
-  isAsked = false;
-  if (watcher || drawers.size > 0) ask();
+  isAsked = watcher?.isAwake === true || performance.now() - changedMs < STILL_MS;
+  if (isAsked) requestAnimationFrame(frame);
+  else {
+    watcher?.stopped();
+    changes!.observe(document, { subtree: true, childList: true, attributes: true, characterData: true });
+  }
   isDrawing = true;
   callWaiting();
   for (const draw of drawers) call(() => draw(nowMs));
@@ -61,7 +81,7 @@ function call(callback: () => void): void {
 export function beforeFrame(callback: () => void): void {
   if (document.hidden) return callback();
   first.push(callback);
-  ask();
+  wakeFrames();
 }
 
 /**
@@ -71,7 +91,7 @@ export function beforeFrame(callback: () => void): void {
 export function nextFrame(callback: () => void): void {
   if (document.hidden) return void setTimeout(callback, HIDDEN_MS);
   waiting.push(callback);
-  ask();
+  wakeFrames();
 }
 
 /** During a frame, calls back after the browser has rendered it. Otherwise calls back immediately. */
@@ -81,17 +101,17 @@ export function afterFrame(callback: () => void): void {
 }
 
 /**
- * Calls `draw` in every frame, after `beforeFrame` and `nextFrame` callbacks, with the frame's time in real ms. Returns
- * a function that stops it.
+ * Calls `draw` in every frame, after `beforeFrame` and `nextFrame` callbacks, with the frame's time in real ms. A page
+ * that is still has no frames. Returns a function that stops it.
  */
 export function everyFrame(draw: (nowMs: number) => void): () => void {
   drawers.add(draw);
-  ask();
+  wakeFrames();
   return () => void drawers.delete(draw);
 }
 
 /** Sets the single watcher that measures frames for the lifetime of the page. */
 export function watchFrames(told: FrameWatcher): void {
   watcher = told;
-  ask();
+  wakeFrames();
 }

@@ -314,3 +314,20 @@ describe('lazy modules', () => {
     expect(bench.last('answer')).toMatchObject({ id: 1, answer: { about: 'kinds' } });
   });
 });
+
+it('takes few turns while nothing moves, and the next one soon after a message', () => {
+  const bench = new Bench();
+  bench.say({ type: 'start', session });
+  bench.pass(200);
+  expect(bench.delayMs).toBe(400);
+  bench.say({ type: 'clock', command: { type: 'play' } });
+  expect(bench.delayMs).toBe(8);
+  bench.pass(200);
+  expect(bench.delayMs).toBeLessThan(16);
+  bench.say({ type: 'draws', trips: true, messages: false });
+  bench.pass(200);
+  expect(bench.delayMs).toBe(66);
+  bench.say({ type: 'command', id: 1, command: { type: 'fault', fault: 'power-off', target: 'node-1' } });
+  bench.pass(200);
+  expect(bench.delayMs).toBeLessThan(16);
+});

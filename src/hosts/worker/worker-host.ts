@@ -36,6 +36,10 @@ const TICK_MS = 8;
  */
 const LIGHT_MS = 4;
 const SHOWN_WITHIN_MS = 32;
+/** While the clock stands and the viewer is up to date, turns only send the watchdog's heartbeats. */
+const STANDING_MS = 400;
+/** While nothing on the page moves with the virtual time, a turn for every browser frame would show nothing new. */
+const UNEVENTFUL_MS = 66;
 /**
  * Limits how long the worker goes without reading messages. Only it advances the clock, so it never has to catch up.
  */
@@ -74,7 +78,8 @@ export class WorkerHost {
   private dirty = true;
   /** Counts scheduled turns. Only the most recently scheduled one runs. */
   private turns = 0;
-  private waitsForAck = false;
+  /** The delay of the scheduled turn. */
+  private delayMs = 0;
   private looksAt: DetailKeys = [];
   private readonly world: WorkerHostOptions;
 
@@ -111,8 +116,23 @@ export class WorkerHost {
     return this.driver.isRacing && (this.driver.pace.isDirected || this.acked < this.firstSeq);
   }
 
+  /** Whether nothing can happen until the next message. */
+  private get isStanding(): boolean {
+    const { pace, isAdvancing, isReplaying } = this.driver;
+    const hasWork = isAdvancing || isReplaying || this.isHeld || this.inbox.length > 0 || this.acked < this.seq;
+    return pace.paused && !hasWork && !this.dirty;
+  }
+
+  /** Whether an idle cluster runs in real time, and the viewer draws none of its messages. */
+  private get isUneventful(): boolean {
+    const { state, isDirected, trips } = this.driver.pace;
+    const isRealTime = state.mode === 'auto' && state.speed === 1 && !isDirected && !this.driver.isAdvancing;
+    return state.isIdle === true && isRealTime && !trips.drawn.messages && this.inbox.length === 0;
+  }
+
   /** Handles one message of the viewer, as soon as the code that it needs is loaded. */
   receive(message: ViewerMessage): void {
+    if (this.delayMs > SHOWN_WITHIN_MS && message.type !== 'ack') this.tickAfter(TICK_MS);
     if (message.type === 'ack' || message.type === 'cancel' || message.type === 'start') return this.handle(message);
     // If a download has failed, the next command tries it again.
     if (message.type === 'command' && this.isHeld) void this.downloads.load([...this.awaited]);
@@ -162,7 +182,7 @@ export class WorkerHost {
         // After a hang, the page may still acknowledge a frame of the worker that this one replaced.
         if (message.seq > this.seq) return;
         this.acked = Math.max(this.acked, message.seq);
-        if (this.waitsForAck) this.tickAfter(0);
+        if (this.delayMs === SHOWN_WITHIN_MS) this.tickAfter(0);
         return;
       case 'branch':
         return this.fork(message);
@@ -303,13 +323,15 @@ export class WorkerHost {
     this.heartbeats.turnEnded();
     // The user is waiting for the replay, so yield only to read messages.
     if (this.driver.isReplaying && !this.isHeld) return this.tickAfter(0);
+    if (this.isStanding) return this.tickAfter(STANDING_MS);
     const isLight = this.world.nowMs() - startMs <= LIGHT_MS || this.isInLockstep;
+    if (isLight && this.isUneventful) return this.tickAfter(UNEVENTFUL_MS);
     this.tickAfter(isLight && this.acked < this.seq ? SHOWN_WITHIN_MS : TICK_MS);
   }
 
   private tickAfter(delayMs: number): void {
     const turn = ++this.turns;
-    this.waitsForAck = delayMs === SHOWN_WITHIN_MS;
+    this.delayMs = delayMs;
     this.world.later(() => void (turn === this.turns && this.tick()), delayMs);
   }
 

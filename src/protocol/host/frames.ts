@@ -28,6 +28,8 @@ export interface ClockState {
   readonly speed: number;
   /** Set while Auto tempo takes its time over an action's trips, which the user can skip. */
   readonly showsTrips?: true;
+  /** Set while the clock runs although nothing is in progress, so that nobody would miss it if it stopped. */
+  readonly isIdle?: true;
 }
 
 /** Messages per link and kind since the last frame, when there are too many to show one by one. */

@@ -48,6 +48,8 @@ export class Pace {
   readonly director = new Director(this.emphasis);
   /** The last command was long ago, so the user isn't waiting for anything. */
   isCruising = false;
+  /** Nothing is in progress. */
+  isIdle = false;
   /** The user is reading why the cluster waits. */
   isReading = false;
   /** Whether the last turn was a race. */
@@ -65,6 +67,7 @@ export class Pace {
       mode: this.mode,
       speed: this.paused ? 0 : this.mode === 'fixed' ? this.fixedSpeed : this.speed,
       ...(this.mode === 'auto' && this.trips.isShowing && { showsTrips: true }),
+      ...(this.isIdle && !this.paused && { isIdle: true }),
     };
   }
 

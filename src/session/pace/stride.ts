@@ -72,6 +72,14 @@ const isBusy = (run: RunningSession): boolean =>
 const isCrowd = ({ topology, assembly }: RunningSession['cluster']): boolean =>
   isFleet(topology) || (assembly.kubeadmComponents?.installing ?? 0) > 0;
 
+/** Whether nothing is in progress. A CronJob or an autoscaler never ends, so it counts only until the clock cruises. */
+function isIdle(run: RunningSession, { director, isDirected, isCruising }: Pace): boolean {
+  const { cluster, observer } = run;
+  if (isDirected) return director.restSpeed(cluster, isCalm(run)) !== undefined;
+  if (isCruising) return !observer.pendingWork.isProgressing(cluster.nowUs, 'cronjobs', 'horizontalpodautoscalers');
+  return isCalm(run) || (!isCrowd(cluster) && hasSettled(run));
+}
+
 /** Runs as far as the pace allows for `elapsedMs` of real time, or until `timeIsUp`. */
 export function play(run: RunningSession, pace: Pace, elapsedMs: number, timeIsUp: () => boolean): void {
   const { cluster, log } = run;
@@ -87,6 +95,7 @@ export function play(run: RunningSession, pace: Pace, elapsedMs: number, timeIsU
   playFor(run, pace, elapsedMs, timeIsUp);
   for (let left = MAX_STRETCHES; left > 0 && pace.mode === 'auto' && pace.trips.hasTimeLeft && !timeIsUp(); left--)
     playFor(run, pace, 0, timeIsUp);
+  pace.isIdle = isIdle(run, pace);
 }
 
 /** Returns whether a trip that may be followed has started or gone on since this was called. */

@@ -3,6 +3,7 @@ import { useEffect, useMemo, useRef } from 'react';
 import { SECOND_US } from '../../../protocol/time.ts';
 import { useTexts } from '../../i18n/index.ts';
 import { type Store, useAppStore, viewUs } from '../../state/index.ts';
+import { everyFrame } from '../../ui/frames.ts';
 import { useTheme } from '../useTheme.ts';
 import { LargeClusterPainter, type PaintedWords } from './painter.ts';
 import type { Ground } from './scene.ts';
@@ -76,8 +77,7 @@ function paintOn(
   let last: Transform = [NaN, NaN, NaN];
   let movedMs = 0;
   let rests = false;
-  let frame = requestAnimationFrame(function draw(nowMs) {
-    frame = requestAnimationFrame(draw);
+  return everyFrame((nowMs) => {
     const next = seen().transform;
     const moved = next.some((value, index) => value !== last[index]);
     last = next;
@@ -90,7 +90,6 @@ function paintOn(
     rests = true;
     rest(painter.ground, seen(), view, own);
   });
-  return () => cancelAnimationFrame(frame);
 }
 
 /** Calls `tell` once per virtual second while zoomed in, because the cards then show Lease ages. */

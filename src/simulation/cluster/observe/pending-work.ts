@@ -52,9 +52,9 @@ export class PendingWork {
     else this.keys.set(key, this.started.has(key) ? 0 : nowUs + patienceUs(object as Pod));
   }
 
-  /** Whether anything but a stuck pod or an object of the resource `except` is pending. */
-  isProgressing(nowUs: number, except = ''): boolean {
-    for (const [key, untilUs] of this.keys) if (nowUs < untilUs && !key.startsWith(`${except}/`)) return true;
+  /** Whether anything but a stuck pod or an object of the resources in `except` is pending. */
+  isProgressing(nowUs: number, ...except: string[]): boolean {
+    for (const [key, untilUs] of this.keys) if (nowUs < untilUs && !except.includes(key.split('/', 1)[0]!)) return true;
     return nowUs < this.refreshedUs;
   }
 

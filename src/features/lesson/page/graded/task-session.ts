@@ -1,5 +1,5 @@
 import { createStore } from 'zustand/vanilla';
-import { store } from '../../../../app/state/index.ts';
+import { keepAwake, store } from '../../../../app/state/index.ts';
 import { startSession, whenLoaded } from '../../../../app/state/time/waiting.ts';
 import { entryOf, sessionAfter, type TaskStart } from '../../logic/graded/attempt.ts';
 import type { GradedTask } from '../../logic/graded/tasks.ts';
@@ -57,11 +57,13 @@ export class TaskSession {
     const stopLog = store().playback.subscribe(({ done }, before) => done !== before.done && record());
     const stopTasks = run.attempt.subscribe(({ current }, before) => current !== before.current && void this.open());
     const timer = setInterval(() => document.hidden || this.record(TICK_MS / 1_000), TICK_MS);
+    const letRest = keepAwake();
     addEventListener('pagehide', record);
     void this.open();
     return () => {
       stopLog();
       stopTasks();
+      letRest();
       clearInterval(timer);
       removeEventListener('pagehide', record);
       [this.opened, this.requests] = [undefined, this.requests + 1];

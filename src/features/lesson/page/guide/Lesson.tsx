@@ -9,7 +9,7 @@ import { entryAfter } from '../course/chapters.ts';
 import { loadedLesson, loadLesson, prefetchLesson, textIn, type LoadedLesson } from '../course/load.ts';
 import { progressKeyOf } from '../course/own-lessons.ts';
 import { translate, useLanguage, useTexts, type Language } from '../../../../app/i18n/index.ts';
-import { isPast, pageState, store, useCurrentActivity } from '../../../../app/state/index.ts';
+import { isPast, keepAwake, pageState, store, useCurrentActivity } from '../../../../app/state/index.ts';
 import { FittedDocument } from '../../../../app/guide/document/FittedDocument.tsx';
 import {
   compact,
@@ -109,6 +109,8 @@ function PlayedLesson(props: LessonProps & { readonly lesson: LoadedLesson }) {
   useStore(store().playback, (state) => (lesson.isChallenge || player.step?.looksBack !== undefined) && isPast(state));
   // A timed round's button starts and stops the clock.
   useStore(store().playback, ({ clock }) => player.step?.countdown && clock.paused);
+  const isRound = player.step?.countdown !== undefined;
+  useEffect(() => (isRound ? keepAwake() : undefined), [isRound]);
   useEffect(() => player.begin(), [player]);
   useEffect(() => {
     activePlayer.setState({ player });
