@@ -1,0 +1,64 @@
+// Prints as JSON how many ms the built page takes to open a link to each lesson's last step, or to skip each wait.
+// Usage: bench-waits.ts links|skips [LESSON…]
+import type { Page } from 'playwright-core';
+import { dist } from '../../../../scripts/fresh-build.mjs';
+import { playLesson } from '../../../../scripts/lesson-storyboard/play-lesson.ts';
+import type { Storyboard } from '../../../../scripts/lesson-storyboard/storyboard.ts';
+import { launchBrowser } from '../../../../tests/browser/shared-browser.ts';
+import { isReady } from '../../../../tests/browser/steps.ts';
+import { newContext, visit } from '../../../../tests/browser/visit.ts';
+import { lessonAt, lessonPaths } from '../../../../tests/harness/lessons.ts';
+import { serveFolder } from '../../../hosts/node/static-server.ts';
+import type { Lesson } from '../logic/lesson.ts';
+
+type Times = Record<string, number>;
+
+/** From changing the address of a running page until it shows the step, and its cluster at that moment. */
+async function timeLink(page: Page, { id, steps, text, session }: Lesson): Promise<Times> {
+  const step = steps[text.steps.findLastIndex(({ title }) => title.length > 0)]!.id;
+  const startMs = performance.now();
+  await page.evaluate(`location.hash = '#step=${step}&lesson=${id}'`);
+  await page.evaluate(`kubeglass.when(({ seed }) => seed === ${JSON.stringify(session.seed)}).then(() => {})`);
+  await page.locator('.guide__document:is([data-source=lesson], [data-source=slides]) .guide__title').waitFor();
+  return { [`${id}/${step}`]: performance.now() - startMs };
+}
+
+/** Runs in the page. Notes the time from each press of Skip ahead until the next step has been reached. */
+function recordSkips(): void {
+  const skips: [number, number][] = [];
+  const reached = (): number =>
+    (JSON.parse(sessionStorage.getItem('kubeglass.lesson')!) as { visits: unknown[] }).visits.length;
+  const note = ({ target }: Event): void => {
+    if ((target as Element).textContent !== 'Skip ahead') return;
+    const [index, startMs] = [reached(), performance.now()];
+    const timer = setInterval(() => {
+      if (reached() === index) return;
+      clearInterval(timer);
+      skips.push([index, performance.now() - startMs]);
+    }, 20);
+  };
+  addEventListener('click', note, true);
+  Object.assign(globalThis, { skips });
+}
+
+async function timeSkips(page: Page, lesson: Lesson): Promise<Times> {
+  await page.evaluate(recordSkips);
+  await page.evaluate(`location.hash = '#lesson=${lesson.id}'`);
+  await playLesson({ page, capture: () => page.waitForTimeout(100) } as unknown as Storyboard, lesson, 'en');
+  const skips = await page.evaluate<[number, number][]>('skips');
+  return Object.fromEntries(skips.map(([index, ms]) => [`${lesson.id}/${lesson.steps[index]!.id}`, ms]));
+}
+
+const [what, ...ids] = process.argv.slice(2);
+const lessons = lessonPaths.map(lessonAt).filter(({ id }) => ids.length === 0 || ids.includes(id));
+const [server, browser] = await Promise.all([serveFolder(dist, { basePath: '/' }), launchBrowser()]);
+const times: Times = {};
+for (const lesson of lessons) {
+  const view = { first: true, size: { width: 1280, height: 720 } };
+  const { page, context } = await visit(await newContext(browser, view), view, `http://127.0.0.1:${server.port}/`);
+  await isReady(page);
+  Object.assign(times, await (what === 'links' ? timeLink : timeSkips)(page, lesson));
+  await context.close();
+}
+await Promise.all([browser.close(), server.close()]);
+console.log(JSON.stringify(times));
