@@ -6,7 +6,7 @@ import { statusesOf } from '../read-cluster/containers.ts';
 import { isTrue } from '../read-cluster/objects.ts';
 import { controllerOf } from '../read-cluster/owners.ts';
 import { revisionOf } from '../read-cluster/revisions.ts';
-import { selectsLabels } from '../read-cluster/selectors.ts';
+import { indexBySelector, selectsLabels } from '../read-cluster/selectors.ts';
 import { podsOf } from '../read-cluster/workloads.ts';
 import type { KubeObject } from '../simulation/apimachinery/meta.ts';
 import { type Cluster, keyOfObject } from './cluster.ts';
@@ -78,7 +78,7 @@ function currentPodsOf(cluster: Cluster, object: KubeObject): KubeObject[] {
 }
 
 export const workloadsIn = memoized((cluster: Cluster): Workload[] => {
-  const [services, { run }] = [cluster.own('Service'), cluster.source];
+  const [servicesFor, { run }] = [indexBySelector(cluster.own('Service')), cluster.source];
   return cluster.own(...WORKLOAD_KINDS).flatMap((object) => {
     const template = valueAt(object, podSpecPath(object).slice(0, -1)) as Partial<KubeObject> | undefined;
     const spec: PodSpec | undefined = template?.spec;
@@ -92,7 +92,8 @@ export const workloadsIn = memoized((cluster: Cluster): Workload[] => {
       service.metadata.namespace === namespace &&
       (selectsLabels(service, labels) || pods.some(({ metadata }) => selectsLabels(service, metadata.labels)));
     const trouble = troubles.find(({ log, message }) => log || message) ?? troubles[0];
-    return { object, spec, name, namespace, labels, pods, trouble, services: services.filter(isSelectedBy) };
+    const services = servicesFor(labels, ...pods.map(({ metadata }) => metadata.labels)).filter(isSelectedBy);
+    return { object, spec, name, namespace, labels, pods, trouble, services };
   });
 });
 

@@ -1,6 +1,7 @@
+import { groupBy } from '../protocol/collections.ts';
 import type { ObjectRecord } from '../protocol/index.ts';
 import { selectorFromLabelSelector, selectorFromSet, type Labels } from '../simulation/apimachinery/labels.ts';
-import type { LabelSelector } from '../simulation/apimachinery/meta.ts';
+import type { KubeObject, LabelSelector } from '../simulation/apimachinery/meta.ts';
 import { type AnyObject, objectOf } from './objects.ts';
 import type { PodLike } from './workloads.ts';
 
@@ -37,6 +38,16 @@ export function selectorOf(one: AnyObject | undefined): Selector | undefined {
 export function selectsLabels(one: AnyObject | undefined, labels: Labels | undefined): boolean {
   const selector = selectorOf(one);
   return selector !== undefined && matches(selector, labels ?? {});
+}
+
+/** Indexes Services by the first label of their selectors. The lookup lists, in order, those that may match some labels. */
+export function indexBySelector(services: readonly KubeObject[]): (...sets: (Labels | undefined)[]) => KubeObject[] {
+  const byLabel = groupBy(services.keys(), (index) => String(Object.entries(services[index].spec?.selector ?? {})[0]));
+  return (...sets) => {
+    const labels = new Set(sets.flatMap((one) => Object.entries(one ?? {}).map(String)));
+    const indexes = [...labels].flatMap((label) => byLabel.get(label) ?? []);
+    return indexes.sort((a, b) => a - b).map((index) => services[index]);
+  };
 }
 
 /** Whether an object selects a pod, or the pods of a template, in its own namespace. */

@@ -111,12 +111,9 @@ const isIdle = ({ ports, command, args }: Container): boolean =>
 
 /** Where users arrive: at Ingresses and routes, or else exposed Services, or else an HTTP Service that isn't `called`. */
 export function entrancesOf(inventory: Inventory, called: ReadonlySet<string>): Entrance[] {
-  const stores = workloadsOf(inventory).flatMap(({ spec, services }) =>
-    isDataStore(spec.containers[0]?.image) ? services : [],
-  );
-  const clients = workloadsOf(inventory).flatMap(({ spec, services }) =>
-    spec.containers.every(isIdle) ? services : [],
-  );
+  const workloads = workloadsOf(inventory);
+  const stores = workloads.flatMap(({ spec, services }) => (isDataStore(spec.containers[0]?.image) ? services : []));
+  const clients = workloads.flatMap(({ spec, services }) => (spec.containers.every(isIdle) ? services : []));
   const rank = ({ metadata: { name = '' } }: KubeObject): number =>
     FRONT_END.test(name) ? 0 : BACK_END.test(name) ? 2 : 1;
   const services = inventory
