@@ -49,7 +49,7 @@ const placeText = ({ file, line }: Place): string => [file ?? 'cluster', ...(lin
 
 export function findingOf(
   mistake: Mistake,
-  fixes: readonly { readonly fix: Fix; readonly tested: FixResult }[],
+  results: ReadonlyMap<Fix, FixResult>,
   outline: readonly OutlineEntry[],
 ): Finding {
   const placeOf = (side: Side): Place => {
@@ -63,6 +63,7 @@ export function findingOf(
   }));
   const [{ title, text, assumption }, main] = [wordsOf(mistake, say), sides.find(({ file }) => file) ?? sides[0]!];
   const template = locationOf(outline, mistake.sides[0]!)?.template;
+  const offered = (mistake.fixes ?? []).filter((fix) => results.has(fix));
   const withPlaces = text.replace(LINE_MARKER, (_, number: string) => {
     const side = sides[Number(number) - 1];
     return side?.file && side !== main ? ` (${placeText(side)})` : '';
@@ -81,11 +82,11 @@ export function findingOf(
     detail: mistake.detail || null,
     log: mistake.problem?.log ?? [],
     sides,
-    fixes: fixes.map(({ fix, tested }) => ({
+    fixes: offered.map((fix) => ({
       ...placeOf(fix.edits[0]!.side),
       description: labelOf(fix, say),
-      outcome: tested.outcome,
-      result: resultText(tested, mistake, fix, say),
+      outcome: results.get(fix)!.outcome,
+      result: resultText(results.get(fix)!, mistake, fix, say),
     })),
   };
 }

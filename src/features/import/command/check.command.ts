@@ -1,8 +1,7 @@
 import { parseArgs } from 'node:util';
 import type { Command } from '../../../hosts/node/command.ts';
 import '../../../session/preload.ts';
-import { withFix } from '../logic/check/places.ts';
-import { judgeFix, MAX_FIXED_MISTAKES } from '../logic/check/test-fix.ts';
+import { testAllFixes } from '../logic/check/joint-runs.ts';
 import { planImport, runImport, tryImport } from '../logic/index.ts';
 import type { ImportFile, ImportOptions, ImportResult } from '../logic/types.ts';
 import { outlineOf } from '../logic/user-files/outline.ts';
@@ -22,6 +21,8 @@ function parse(argv: readonly string[]) {
   return { values, paths, options: { ...importOptionsOf(values, paths), asWritten: true, runsApp: true } };
 }
 
+const showTested = (done: number, total: number): void => showProgress(`Testing fixes: ${done} of ${total} done…`);
+
 function reportOf(
   files: readonly ImportFile[],
   result: ImportResult,
@@ -30,16 +31,8 @@ function reportOf(
 ): Report {
   const { mistakes = [], notes = [] } = result;
   const outline = mistakes.length + notes.length > 0 ? files.flatMap(outlineOf) : [];
-  const findings = mistakes.map((mistake, index) => {
-    const fixes = ((testsFixes && index < MAX_FIXED_MISTAKES && mistake.fixes) || []).flatMap((fix) => {
-      showProgress(`Testing fixes for finding ${index + 1} of ${mistakes.length}…`);
-      const changed = withFix(files, fix);
-      const after = changed && runImport(changed, options);
-      const tested = after && !('code' in after) && judgeFix(mistake, fix, result, after);
-      return tested ? { fix, tested } : [];
-    });
-    return findingOf(mistake, fixes, outline);
-  });
+  const results = testsFixes ? testAllFixes(files, result, (copy) => runImport(copy, options), showTested) : new Map();
+  const findings = mistakes.map((mistake) => findingOf(mistake, results, outline));
   return { findings, notes: notes.map((note) => noteOf(note, outline)), result, options };
 }
 

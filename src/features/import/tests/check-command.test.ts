@@ -74,6 +74,17 @@ test("a fix that would break another workload isn't offered, and no Secret value
   expect(out).not.toContain('hunter2');
 });
 
+test.each([true, false])('only a terminal shows progress, and --json stays one document (TTY: %s)', async (isTTY) => {
+  const path = write('progress.yaml', caseOf('claim.size'));
+  const written: string[] = [];
+  vi.spyOn(process, 'stderr', 'get').mockReturnValue({ isTTY, write: (text: string) => written.push(text) } as never);
+  const stdout = vi.spyOn(process.stdout, 'write');
+  const { out } = await check(path, '--json');
+  const steps = ['Running…', 'Testing fixes: 0 of 2 done…', 'Testing fixes: 1 of 2 done…', ''];
+  expect(written).toEqual(isTTY ? steps.map((step) => `\r\u001b[K${step}`) : []);
+  expect([JSON.parse(out).failures, stdout.mock.calls]).toEqual([1, []]);
+});
+
 test('unreadable input exits with 2, even beside readable input', async () => {
   const broken = write('broken.yaml', 'kind: [');
   for (const argv of [[], ['--nodes=0', broken], [join(folder, 'none.yaml')], [broken]])

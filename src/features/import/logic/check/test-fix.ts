@@ -26,7 +26,7 @@ export interface FixResult {
   readonly remaining?: Mistake;
 }
 
-/** Each fix takes a run of its own, so only the first mistakes get theirs tested. */
+/** A fix may take a run of its own, so only the first mistakes get theirs tested. */
 export const MAX_FIXED_MISTAKES = 8;
 
 const PROOFS: Partial<Record<Symptom, string>> = {
