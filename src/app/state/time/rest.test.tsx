@@ -1,10 +1,9 @@
 import { act } from '@testing-library/react';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { openApp } from '../../../../tests/harness/app.tsx';
-import type { Scripting } from '../../scripting.ts';
 import { navigate, store } from '../index.ts';
 
-declare const kubeglass: Scripting;
+declare const kubeglass: { when(holds: () => boolean, options: { timeoutMs: number }): Promise<unknown> };
 
 const isPaused = () => store().playback.getState().clock.paused;
 
