@@ -286,7 +286,9 @@ export class WorkerHost {
         return driver.pace.setSpeed(command.speed);
       case 'advance':
         driver.pause();
-        return driver.advance(command.toUs);
+        driver.advance(command.toUs);
+        // A lesson that is played out of sight takes hundreds of these in a row.
+        return this.tickAfter(0);
       case 'step':
       case 'next':
         return driver.stepOn(command.type);

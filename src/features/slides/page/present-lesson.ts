@@ -131,7 +131,11 @@ export async function playUntil(
   const { title, make } = lessonSource(lesson);
   let visits: readonly Visit[] = [];
   const until = { count: index + 1, onVisits: (played: readonly Visit[]) => void (visits = played) };
+  // The open cluster is about to be replaced, and drawing it would slow the preparation down.
+  const resume = store().holdTime();
+  const { present } = store().session.saved;
   const slides = await makeWithNotice({ title, make: (options) => make({ ...options, ...until }) }, notice);
+  if (store().session.saved.present === present) resume();
   return { made: slides[index], visits };
 }
 
