@@ -25,3 +25,4 @@ export {
   type SpanId,
   type WhyParams,
 } from './trace.ts';
+export { withFields } from './with-fields.ts';

@@ -171,11 +171,10 @@ export class Kernel {
   }
 
   /** Handles a packet from another machine or a local daemon. */
-  *receive(body: unknown, context: CallContext): Process<unknown> {
+  receive(body: unknown, context: CallContext): Process<unknown> {
     const packet = body as Packet;
-    if (packet.forwarded === true || this.routing.leadsAway(packet))
-      return yield* this.routing.forward(packet, context);
-    return yield* this.serve(packet);
+    const isPassing = packet.forwarded === true || this.routing.leadsAway(packet);
+    return isPassing ? this.routing.forward(packet, context) : this.serve(packet);
   }
 
   /** Delivers a packet and waits for the server's response time. */

@@ -1,5 +1,5 @@
 import type { PacketRefusal } from '../../protocol/insides/packets.ts';
-import { type Actor, isNetworkFailure, type Process } from '../engine/index.ts';
+import { type Actor, isNetworkFailure, type Process, withFields } from '../engine/index.ts';
 import type { Kernel } from './kernel.ts';
 import type { Flow } from './netfilter.ts';
 import { HopWriter, type PacketTrail } from './packet-trail.ts';
@@ -67,7 +67,7 @@ export class Routing {
       // Only the host namespace has rules for its own addresses.
       if (from !== this.kernel.host) return REFUSED;
     }
-    return yield* this.pass({ ...packet, source }, about, timeoutUs);
+    return yield* this.pass(withFields(packet, { source }), about, timeoutUs);
   }
 
   /**
@@ -119,7 +119,7 @@ export class Routing {
     if (loopback && verdict === undefined) return REFUSED;
     if (verdict === 'drop') return yield* silence(timeoutUs);
     const source = verdict?.masquerade ? kernel.host.address : packet.source;
-    const target = verdict ? { ...packet, ip: verdict.ip, port: verdict.port, source } : packet;
+    const target = verdict ? withFields(packet, { ip: verdict.ip, port: verdict.port, source }) : packet;
     const { guard } = kernel.netfilter;
     if (guard) {
       const passage = { source: packet.source ?? '', ip: target.ip, port: target.port, protocol: flow.protocol };
@@ -147,13 +147,17 @@ export class Routing {
         hop?.unrouted();
         if (!(yield* isLetThroughLater(hasWay, protocol, timeoutUs, sender))) return TIMEOUT;
       }
-      const reply = yield* actor.engine.network.call<unknown>(
+      const sent = packet.forwarded ? packet : withFields(packet, { forwarded: true });
+      const { network } = actor.engine;
+      const reply = yield network.request(
         actor,
         owner.actor,
         'packet',
         methodOf(packet),
-        { ...packet, forwarded: true },
-        { kind: 'packet', about, timeoutUs },
+        sent,
+        'packet',
+        about,
+        timeoutUs,
       );
       return isNetworkFailure(reply) ? TIMEOUT : reply;
     }

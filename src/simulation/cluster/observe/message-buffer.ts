@@ -1,5 +1,5 @@
 import type { Frame, LinkRate, MessageFate } from '../../../protocol/index.ts';
-import type { MessageSpan } from '../../engine/index.ts';
+import { type MessageSpan, withFields } from '../../engine/index.ts';
 import type { Relevance } from './relevance.ts';
 
 /** Beyond this many messages between two frames, the older ones are reported only as rates. */
@@ -53,7 +53,8 @@ export class MessageBuffer {
     const rates = this.skipped.splice(0);
     this.ratesBetween.clear();
     for (const span of kept) if (span.fate === 'flying' || span.fate === 'held') this.flying.push(span);
-    return { messages: kept.map((span) => ({ ...span, background: !this.relevance.matters(span) })), fates, rates };
+    const messages = kept.map((span) => withFields(span, { background: !this.relevance.matters(span) }));
+    return { messages, fates, rates };
   }
 
   clear(): void {

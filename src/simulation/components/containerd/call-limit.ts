@@ -46,9 +46,12 @@ type Answering = PacketAnswer | Process<PacketAnswer>;
 export function limitCalls(engine: Engine, packet: PacketRequest, handle: () => Answering): Answering {
   const chain = packet.chain ?? { depth: 0, total: { calls: 0 } };
   const answered = within(engine, chain, handle);
-  return 'next' in answered
-    ? stepWithin(engine, chain, packet, answered)
-    : { ...answered, ...refusalOf(packet, chain) };
+  return 'next' in answered ? stepWithin(engine, chain, packet, answered) : unlessRefused(answered, packet, chain);
+}
+
+function unlessRefused(answer: PacketAnswer, packet: PacketRequest, chain: CallChain): PacketAnswer {
+  const refusal = refusalOf(packet, chain);
+  return refusal ? { ...answer, ...refusal } : answer;
 }
 
 function* stepWithin(
@@ -62,7 +65,7 @@ function* stepWithin(
   try {
     for (;;) {
       const step = within(engine, chain, next);
-      if (step.done) return { ...step.value, ...refusalOf(packet, chain) };
+      if (step.done) return unlessRefused(step.value, packet, chain);
       input = yield step.value;
     }
   } finally {

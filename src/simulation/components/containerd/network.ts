@@ -2,7 +2,7 @@ import type { PacketAnswer, PacketRequest, ProgramWait } from '../../contracts/p
 import { followed } from '../../linux/index.ts';
 import type { Runtime } from './runtime.ts';
 import type { ContainerRecord } from './store.ts';
-import type { Process } from '../../engine/index.ts';
+import { type Process, withFields } from '../../engine/index.ts';
 import { LOOPBACK } from '../../linux/routing.ts';
 import { callsOf } from './calls.ts';
 import { countCall, refusalOf } from './call-limit.ts';
@@ -32,7 +32,8 @@ export function* request(
   const about = `pods/${podNamespace}/${podName}`;
   const delayUs = options.requestDelayUs?.(podNamespace) ?? 0;
   if (delayUs > 0) yield delayUs;
-  const sent = { ...packet, ...(chain && { chain }), trail: { hops: [] } };
+  const trail = { hops: [] };
+  const sent = withFields(packet, chain ? { chain, trail } : { trail });
   const sending = kernel.routing.send(networkOf(record), sent, about, timeoutUs);
   const sentUs = runtime.nowUs;
   const waiting = record.extension ? until(runtime, sentUs + timeoutUs, sending) : sending;

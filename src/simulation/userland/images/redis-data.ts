@@ -9,6 +9,8 @@ import { DEFAULT_SAVE_POINTS, RedisPersistence, type Snapshot } from './redis-pe
 
 const OK = { status: 'OK' };
 const SECOND_US = 1_000_000;
+const QUOTED = /^"(?:[^"\\]|\\.)*"$/;
+const WORDS = /"(?:[^"\\]|\\.)*"|\S+/g;
 
 const defaults: Readonly<Record<string, string>> = {
   maxmemory: '0',
@@ -94,9 +96,7 @@ export class RedisData implements Keys {
 
   /** Answers a command such as `SET "a key" 1`, in the protocol RESP2. */
   answer(line: string): string {
-    const words = [...line.matchAll(/"((?:[^"\\]|\\.)*)"|\S+/g)].map(([word, quoted]) =>
-      quoted === undefined ? word : unquoted(word),
-    );
+    const words = (line.match(WORDS) ?? []).map((word) => (QUOTED.test(word) ? unquoted(word) : word));
     if (words.length === 0) return '';
     const password = this.settings.get('requirepass');
     const given = words[0].startsWith('auth:') ? words.shift()!.slice(5) : undefined;

@@ -54,9 +54,10 @@ export function findObjects({ objects }: Tables, reference: string, namespace = 
   const exact = objects.get(`${resource}/${namespace}/${name}`) ?? objects.get(`${resource}/${name}`);
   if (exact) return [exact];
   const found: ObjectRecord[] = [];
+  // A custom resource has its group after a dot.
+  const custom = `${resource}.`;
   for (const record of objects.values()) {
-    // A custom resource has its group after a dot.
-    if (record.resource !== resource && !record.resource.startsWith(`${resource}.`)) continue;
+    if (record.resource !== resource && !record.resource.startsWith(custom)) continue;
     const { metadata } = record.object;
     if (namespace !== '*' && (metadata.namespace ?? namespace) !== namespace) continue;
     if (matchesName(name, metadata.name ?? '')) found.push(record);

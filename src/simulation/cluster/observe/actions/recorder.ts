@@ -1,6 +1,6 @@
 import type { ActionParams, ActionRecord, ActionResult, Reading, TallyRecord } from '../../../../protocol/index.ts';
 import { deepEqual } from '../../../apimachinery/equality.ts';
-import { isMessage, type Actor, type MarkSpan, type Span, type SpanId } from '../../../engine/index.ts';
+import { isMessage, type Actor, type MarkSpan, type Span, type SpanId, withFields } from '../../../engine/index.ts';
 import type { ObservedCluster } from '../observed-cluster.ts';
 import { isUser, requestBehind } from '../user-writes.ts';
 import type { Waits } from '../waits.ts';
@@ -107,7 +107,7 @@ export class ActionRecorder {
     if (resource === 'events' && ledger.unclosed.size === 0) return;
     onAnyWrite(ledger, span);
     const request = resource === 'leases' && write.before ? undefined : requestBehind(ledger.cluster.engine, span);
-    const commit: Commit = { ...write, actor: request?.from ?? '', method: request?.method ?? '' };
+    const commit: Commit = withFields(write, { actor: request?.from ?? '', method: request?.method ?? '' });
     // Admission control charges a quota during the request for another object.
     const isCharge = resource === 'resourcequotas' && !commit.method.includes('resourcequotas');
     const command = isUser(request?.from) && !isCharge && this.commandOf(request!.id);

@@ -1,6 +1,6 @@
 import type { KubeObject } from '../../../apimachinery/meta.ts';
 import { isStatusFailure, type Status } from '../../../apimachinery/status.ts';
-import type { Process } from '../../../engine/index.ts';
+import { type Process, withFields } from '../../../engine/index.ts';
 import { type AdmissionPlugin, type AdmissionRequest, isPostponed } from './plugin.ts';
 import type { Webhooks } from './webhooks.ts';
 
@@ -39,7 +39,7 @@ export class AdmissionChain {
 
   /** Runs the mutating plugins synchronously. Used for updates, where no plugin waits. */
   admit(request: AdmissionRequest): KubeObject | Status | undefined {
-    let asked: AdmissionRequest = { ...request, attempt: Infinity };
+    let asked: AdmissionRequest = withFields(request, { attempt: Infinity });
     for (const plugin of this.mutating) {
       const verdict = plugin.admit!(asked);
       if (isStatusFailure(verdict)) return refused(asked, 'mutating', plugin, verdict);
