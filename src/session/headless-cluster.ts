@@ -3,7 +3,7 @@ import type { CommandResult, SessionFile, SimulationCommand, Topology } from '..
 import type { KubeObject, NodeObject, PodObject } from '../simulation/cluster/objects.ts';
 import { Keys } from '../simulation/cluster/observe/keys.ts';
 import type { Observation } from '../simulation/cluster/observe/observer.ts';
-import { RunningSession } from '../simulation/cluster/running-session.ts';
+import { type Observing, RunningSession } from '../simulation/cluster/running-session.ts';
 import type { Pace } from './pace/pace.ts';
 import { play } from './pace/stride.ts';
 
@@ -33,7 +33,7 @@ export class HeadlessCluster {
   private readonly listeners = new Map<string, ChangeListener[]>();
 
   /** Replays a session up to its playhead. `observe` enables `takeRecords`, which makes the cluster slower. */
-  constructor(session: SessionFile, { observe = false } = {}) {
+  constructor(session: SessionFile, { observe = false }: { readonly observe?: Observing } = {}) {
     this.run = new RunningSession(session, { observe });
     this.run.onReplayed = (command, result) => void this.replayed.set(command, result);
     for (const _ of this.run.replay(session.commands, session.playheadUs));
@@ -89,7 +89,7 @@ export class HeadlessCluster {
     for (const _ of this.run.replay([], this.nowUs + us));
   }
 
-  /** Runs as far as a page's worker would in one frame of `elapsedMs` at this pace. Requires `observe`. */
+  /** Runs as far as a page's worker would in one frame of `elapsedMs` at this pace. Requires `observe: true`. */
   playFrame(pace: Pace, elapsedMs: number): void {
     play(this.run, pace, elapsedMs, () => false);
   }

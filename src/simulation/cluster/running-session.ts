@@ -35,6 +35,9 @@ const SECOND_NODE_MS = 0.02;
 /** The logged exit code of a command whose terminal was closed, as after SIGHUP. */
 const HUNG_UP = 129;
 
+/** Whether a run has an observer. With `state`, that leaves out action records and trips. */
+export type Observing = boolean | 'state';
+
 /**
  * A running session: a cluster, its observer, and the command log that reproduces both. It has no real clock, so a host
  * must advance it.
@@ -69,7 +72,7 @@ export class RunningSession {
 
   constructor(
     session: Pick<SessionFile, 'seed' | 'topology' | 'arrivesAt'> & Partial<Pick<SessionFile, 'naming' | 'revision'>>,
-    { observe = true, ...options }: Pick<ClusterOptions, 'freeze'> & { readonly observe?: boolean } = {},
+    { observe = true, ...options }: Pick<ClusterOptions, 'freeze'> & { readonly observe?: Observing } = {},
   ) {
     const { seed, naming = 'asked', revision = CURRENT_REVISION, topology, arrivesAt } = session;
     this.seed = seed;
@@ -78,7 +81,7 @@ export class RunningSession {
     this.cluster = Cluster.create({ seed, naming, revision, topology, ...options });
     this.checkpoints = new Checkpoints(this.cluster);
     this.arrivesAt = arrivesAt;
-    this.ownObserver = observe ? new Observer(this.cluster) : undefined;
+    this.ownObserver = observe ? new Observer(this.cluster, observe === true) : undefined;
   }
 
   /** Throws if the run was created with `observe: false`. */

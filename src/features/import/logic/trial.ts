@@ -56,7 +56,7 @@ interface Trial {
 function runTrial({ summary, session, startupSeconds, places, isChecked }: ImportPlan): Trial {
   const cluster = new TrialCluster(
     { ...session, commands: [], playheadUs: SETTLED_US },
-    { observe: summary.app !== undefined },
+    { observe: summary.app !== undefined && 'state' },
   );
   const addOns = new Set(summary.app ? cluster.pods().map(({ metadata }) => metadata.uid) : []);
   const commands = session.commands.filter(({ command }) => command.type !== 'traffic');

@@ -32,9 +32,9 @@ export class LessonCluster extends HeadlessCluster implements ClusterView {
   /** If set, `output` has only this terminal's records. */
   private terminal: string | undefined;
 
-  /** Replays a session up to its playhead. */
-  constructor(session: SessionFile) {
-    super(session, { observe: true });
+  /** Replays a session up to its playhead. `playFrame` needs `isPaced`, which makes the cluster slower. */
+  constructor(session: SessionFile, { isPaced = false } = {}) {
+    super(session, { observe: isPaced || 'state' });
     this.observe();
   }
 

@@ -23,6 +23,7 @@ import {
   type MarkSpan,
   type MessageSpan,
   type Span,
+  withFields,
 } from '../../engine/index.ts';
 import type { Definition } from '../../kinds/apiextensions/version.ts';
 import { isGenerated } from '../assembly/generated-secrets.ts';
@@ -86,6 +87,7 @@ export class Observer {
   /** Those of `secrets` that ever had a value from the user. */
   readonly usersSecrets = new Set<string>();
   private readonly cluster: ObservedCluster;
+  private readonly explains: boolean;
   private readonly relevance: Relevance;
   private readonly keys = new Keys();
   private readonly changes = new Changes();
@@ -108,8 +110,10 @@ export class Observer {
   private writing = 0;
   private readonly unhook: () => void;
 
-  constructor(cluster: ObservedCluster) {
+  /** Action records and trips are only for a page. Without `explains`, there are none, which is faster. */
+  constructor(cluster: ObservedCluster, explains = true) {
     this.cluster = cluster;
+    this.explains = explains;
     this.relevance = new Relevance(cluster.engine);
     this.faults = new FaultReader(cluster);
     this.messages = new MessageBuffer(this.relevance, (actor) => this.largeCluster?.placeOf(actor) ?? actor);
@@ -126,14 +130,15 @@ export class Observer {
     cluster.engine.trace.onSpan = (span) => {
       this.readings.loads.sample(cluster.nowUs);
       this.onSpan(span);
+      if (!explains) return;
       this.actions.onSpan(span);
       this.trips.onSpan(span);
     };
-    if (!this.largeCluster) cluster.engine.onExchange = (span, body) => this.trips.onExchange(span, body);
+    if (explains && !this.largeCluster) cluster.engine.onExchange = (span, body) => this.trips.onExchange(span, body);
     cluster.engine.onTouch = (actor) => this.onTouch(actor);
     cluster.engine.onReport = (actor, read) =>
       this.largeCluster?.sends(actor) !== false && this.readings.receive(read(), cluster.nowUs);
-    cluster.onNodeCommand = (fault, target) => this.actions.beforeFault(fault, target);
+    if (explains) cluster.onNodeCommand = (fault, target) => this.actions.beforeFault(fault, target);
     cluster.onFault = () => {
       this.readFaults();
       this.actions.afterFault();
@@ -260,9 +265,11 @@ export class Observer {
     else if (found.resource === 'events') this.highlights.onEvent(object, nowUs);
     this.waits.onCommit(found.key, object ?? undefined, nowUs);
     this.pendingWork.onCommit(found.resource, found.key, object, event.kv.version === 1, nowUs);
-    const write = { ...found, object, before: (event.previous?.value ?? null) as KubeObject | null, span };
-    this.actions.onCommit(write);
-    this.trips.onCommit(write);
+    const write = withFields(found, { object, before: (event.previous?.value ?? null) as KubeObject | null, span });
+    if (this.explains) {
+      this.actions.onCommit(write);
+      this.trips.onCommit(write);
+    }
     if (this.largeCluster) return this.largeCluster.onWrite(found.key, found.resource, object);
     const after = object && this.recordOf(found.key, object);
     const change = { atUs: nowUs, table: 'objects', key: found.key, after, span } as const;
@@ -303,7 +310,7 @@ export class Observer {
       const matters = this.relevance.matters(span);
       if (matters) this.noteInterest();
       this.highlights.onMessage(span, matters);
-      return this.messages.add(span, this.actions.hasActed);
+      return this.messages.add(span, this.actions.hasActed || !this.explains);
     }
     if (span.kind === 'why') {
       if (this.relevance.reasonMatters(span)) this.noteInterest();

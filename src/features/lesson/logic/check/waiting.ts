@@ -2,6 +2,7 @@
 import { Pace } from '../../../../session/pace/pace.ts';
 import { actionOf } from '../actions.ts';
 import { isTask, type Lesson } from '../lesson.ts';
+import { LessonCluster } from '../lesson-cluster.ts';
 import { directionDuring, directionToNext, effectUsIn, SKIPPING } from '../pacing.ts';
 import type { Judgment } from '../playthrough.ts';
 import type { Action } from '../schema.ts';
@@ -25,6 +26,7 @@ class TimedLearner extends Learner {
 
   constructor(lesson: Lesson) {
     super(lesson, () => undefined);
+    this.cluster = new LessonCluster(lesson.session, { isPaced: true });
     // The pace notices only commands that come after its first frame.
     this.cluster.playFrame(this.pace, 0);
   }
