@@ -23,13 +23,15 @@ async function timeLink(page: Page, { id, steps, text, session }: Lesson): Promi
   return { [`${id}/${step}`]: performance.now() - startMs };
 }
 
-/** Runs in the page. Notes the time from each press of Skip ahead until the next step has been reached. */
+/** Runs in the page. Notes the time from the first press of Skip ahead until the next step has been reached. */
 function recordSkips(): void {
   const skips: [number, number][] = [];
+  const pressed = new Set<number>();
   const reached = (): number =>
     (JSON.parse(sessionStorage.getItem('kubeglass.lesson')!) as { visits: unknown[] }).visits.length;
   const note = ({ target }: Event): void => {
-    if ((target as Element).textContent !== 'Skip ahead') return;
+    if ((target as Element).textContent !== 'Skip ahead' || pressed.has(reached())) return;
+    pressed.add(reached());
     const [index, startMs] = [reached(), performance.now()];
     const timer = setInterval(() => {
       if (reached() === index) return;
