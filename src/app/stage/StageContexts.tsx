@@ -11,13 +11,14 @@ import { createPodPorts, TrafficContext, useBackends } from './traffic/backends.
 import { useEntries } from '../kit/traffic/entries.ts';
 import { PodNotesContext, usePodNotes } from './travel/pod-notes.ts';
 import { ColorsContext, useAssignedColors } from '../kit/look/workload-colors.ts';
+import { useAsStore } from './useAsStore.ts';
 import { SharedGridContext, useSharedGrid } from './nodes/shared-grid.ts';
 
 /** Computes once what several cards need, such as the workloads' colors, the pods' size and who is marked. */
 export function StageContexts({ layout, children }: { readonly layout: Layout; readonly children: ReactNode }) {
   const colors = useAssignedColors(useAppStore().world);
   const marked = useStageValue((store) => actingIn(store) ?? deciderIn(store));
-  const numbers = useNumbers(layout, marked);
+  const [markedStore, numbers] = [useAsStore(marked), useAsStore(useNumbers(layout, marked))];
   const verdicts = useVerdicts(marked);
   const backends = useBackends(layout);
   const entries = useEntries();
@@ -33,7 +34,7 @@ export function StageContexts({ layout, children }: { readonly layout: Layout; r
           <AttachmentsContext value={attachments}>
             <SharedGridContext value={shared}>
               <PodNotesContext value={notes}>
-                <MarkedContext value={marked}>
+                <MarkedContext value={markedStore}>
                   <NumbersContext value={numbers}>{children}</NumbersContext>
                 </MarkedContext>
               </PodNotesContext>

@@ -1,10 +1,11 @@
 import { createContext, useMemo } from 'react';
 import { useStore } from 'zustand';
+import type { ObjectRecord } from '../../protocol/index.ts';
 import { splitObjectKey } from '../../read-cluster/objects.ts';
 import { useAppStore, type World } from '../state/index.ts';
 import { fitsIn } from './layout/names.ts';
 import { textWidth } from '../kit/look/text-width.ts';
-import { workloadLabel } from '../../read-cluster/pod-names.ts';
+import { nameParts } from '../../read-cluster/pod-names.ts';
 import { type Fits, sharedPrefix, shorten, shortNames } from '../kit/names/short-names.ts';
 
 /** How the Cluster view shortens the names of workloads. */
@@ -38,15 +39,17 @@ export const NamesContext = createContext(namesOf([]));
 
 const SYSTEM = /^[a-z]+\/(kube-(system|flannel)\/|default\/kubernetes$)/;
 
+const workloadKey = (pod: ObjectRecord): string =>
+  `workloads/${pod.object.metadata.namespace}/${nameParts(pod).workload}`;
+
 /** The sorted names of the user's objects of one resource, as one string. A pod has the name of its workload. */
 function useJoined(world: World, resource: string): string {
   return useStore(world.byResource.cell(resource), (keys) => {
     const own = keys.filter((key) => !SYSTEM.test(key) && world.filter.shows(key));
-    const labelOf = (key: string): string => {
-      const { namespace, name } = splitObjectKey(key);
-      return resource === 'services' ? name : world.filter.labelOf(namespace, name);
-    };
-    const names = own.map((key) => (resource === 'pods' ? workloadLabel(world, world.object(key)!) : labelOf(key)));
+    const named = resource === 'pods' ? new Set(own.map((key) => workloadKey(world.object(key)!))) : own;
+    const names = [...named]
+      .map(splitObjectKey)
+      .map(({ namespace, name }) => (resource === 'services' ? name : world.filter.labelOf(namespace, name)));
     return [...new Set(names)].sort().join(' ');
   });
 }

@@ -117,11 +117,11 @@ const isOwnPod = (key: string): boolean => key.startsWith('pods/') && !key.start
 
 /** The version of each pod outside kube-system by its key, oldest first. */
 function versionsIn(world: World): Map<string, string> {
-  const pods = world.byResource.keys('pods').filter(isOwnPod);
-  const createdOf = (key: string): string => world.object(key)!.object.metadata.creationTimestamp ?? '';
+  const keys = world.byResource.keys('pods').filter(isOwnPod);
+  const pods = keys.map((key) => ({ key, created: world.object(key)!.object.metadata.creationTimestamp ?? '' }));
   const order = (a: string, b: string): number => (a < b ? -1 : a > b ? 1 : 0);
-  const sorted = pods.sort((a, b) => order(createdOf(a), createdOf(b)) || order(a, b));
-  return new Map(sorted.map((key) => [key, versionOf(world.object(key)!)]));
+  const sorted = pods.sort((a, b) => order(a.created, b.created) || order(a.key, b.key));
+  return new Map(sorted.map(({ key }) => [key, versionOf(world.object(key)!)]));
 }
 
 const distinct = (versions: ReadonlyMap<string, string>): string[] => [...new Set(versions.values())];

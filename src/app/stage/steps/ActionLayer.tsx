@@ -1,4 +1,5 @@
 import { memo, useContext, useMemo } from 'react';
+import { useStore } from 'zustand';
 import type { Layout } from '../layout/layout.ts';
 import { Routes } from '../layout/route.ts';
 import { useHidden } from '../useHidden.ts';
@@ -16,7 +17,7 @@ const Travelers = lazy(
 
 /** Draws the current action over the cards: the selected step's messages, and what is traveling. */
 export const ActionLayer = memo(function ActionLayer({ layout }: { readonly layout: Layout }) {
-  const { selected, isMoving } = useContext(NumbersContext);
+  const { selected, isMoving } = useStore(useContext(NumbersContext));
   const isHidden = useHidden();
   const routes = useMemo(() => new Routes(layout, isHidden), [layout, isHidden]);
   return (

@@ -1,5 +1,7 @@
 import { useStore as useFlow } from '@xyflow/react';
 import { useContext, type SyntheticEvent } from 'react';
+import { useStore } from 'zustand';
+import { useShallow } from 'zustand/react/shallow';
 import { useTexts } from '../../i18n/index.ts';
 import { classNames } from '../../ui/class-names.ts';
 import { clamp } from '../../kit/look/geometry.ts';
@@ -10,7 +12,10 @@ import './step-numbers.css';
 export const [NUMBER_WIDTH, LEAST_NUMBER_WIDTH] = [24, 21];
 
 export const useNumbersIn = (header: string): StepNumber[] =>
-  useContext(NumbersContext).all.filter((one) => one.header === header);
+  useStore(
+    useContext(NumbersContext),
+    useShallow(({ all }) => all.filter((one) => one.header === header)),
+  );
 
 interface StepNumbersProps {
   readonly header: string;
@@ -29,7 +34,7 @@ export function StepNumbers({ header, room = NUMBER_WIDTH }: StepNumbersProps) {
 
 function Row({ own, room }: { readonly own: readonly StepNumber[]; readonly room: number }) {
   const { t } = useTexts('mechanism');
-  const { selected, toggle } = useContext(NumbersContext);
+  const { selected, toggle } = useStore(useContext(NumbersContext));
   // A target needs 24 CSS pixels, which are fewer stage pixels on a magnified stage.
   const size = useFlow(({ transform }) =>
     clamp(Math.ceil(NUMBER_WIDTH / transform[2]), LEAST_NUMBER_WIDTH, NUMBER_WIDTH),

@@ -1,5 +1,7 @@
 // Decides which actor is marked. There is never more than one.
 import { createContext, useContext } from 'react';
+import { useStore } from 'zustand';
+import { createStore } from 'zustand/vanilla';
 import { leadOf } from '../../../protocol/index.ts';
 import type { Store } from '../../state/index.ts';
 import { shownTrips } from '../../kit/steps/travelers.ts';
@@ -8,9 +10,10 @@ import { waiterOf } from '../../kit/steps/under-way.ts';
 import { shownAction } from '../../kit/steps/useShownAction.ts';
 
 /** The ID of the actor that is acting or waiting. */
-export const MarkedContext = createContext<string | undefined>(undefined);
+export const MarkedContext = createContext(createStore<string | undefined>()(() => undefined));
 
-export const useIsMarked = (actor: string): boolean => useContext(MarkedContext) === actor;
+export const useIsMarked = (actor: string): boolean =>
+  useStore(useContext(MarkedContext), (marked) => marked === actor);
 
 /** The author of what is traveling, the actor of the selected step, or the one that the action waits for. */
 export function actingIn(store: Store): string | undefined {

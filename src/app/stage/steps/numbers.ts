@@ -1,5 +1,6 @@
 // Which header gets the number of each step of "What happened".
 import { createContext, useMemo } from 'react';
+import { createStore } from 'zustand/vanilla';
 import { nodeNameOf } from '../../../read-cluster/pods.ts';
 import { useLanguage } from '../../i18n/index.ts';
 import { useAppStore, type World } from '../../state/index.ts';
@@ -29,7 +30,7 @@ interface Numbers {
   readonly toggle: (id: string) => void;
 }
 
-export const NumbersContext = createContext<Numbers>({ all: [], toggle: () => undefined });
+export const NumbersContext = createContext(createStore<Numbers>()(() => ({ all: [], toggle: () => undefined })));
 
 /** The header of a folded control plane, which stands for its components and for kubectl. */
 export const FOLDED_BAR = 'control-plane';
