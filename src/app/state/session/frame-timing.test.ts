@@ -45,6 +45,16 @@ test('only acknowledgements wait for the end of a frame', () => {
   expect(posted).toEqual(['cancel', 'ack']);
 });
 
+test('while a lesson skips ahead, a frame is delivered and acknowledged without waiting for the browser', () => {
+  const { port, heard, posted, say } = wire();
+  port.post({ type: 'direct', direction: { cues: [], skips: true } });
+  say('frame');
+  port.post({ type: 'direct', direction: { cues: [] } });
+  say('frame');
+  expect(heard).toEqual(['frame']);
+  expect(posted).toEqual(['direct', 'ack', 'direct']);
+});
+
 test('nothing passes a wire that was closed', () => {
   const { port, heard, posted, say, begin, end } = wire();
   say('frame');

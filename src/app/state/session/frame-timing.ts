@@ -24,7 +24,7 @@ export function withFrameTiming(
 ): Connect {
   return (listener) => {
     let held: HostMessage | undefined;
-    let isFirst = true;
+    let [isFirst, isSkipping] = [true, false];
     let [isPictured, isAskedToPlay] = [false, false];
     const release = (): void => {
       const frame = held;
@@ -39,6 +39,11 @@ export function withFrameTiming(
         const waits = message.type === 'frame' && !isFirst;
         if (message.type === 'frame' || message.type === 'reset') isFirst = message.type === 'reset';
         if (message.type === 'reset') isAskedToPlay = false;
+        if (waits && isSkipping) {
+          // A lesson must see each step of its skip, but the user needn't, so the next step doesn't wait for a paint.
+          listener.message(message);
+          return void (isClosed || port.post({ type: 'ack', seq: message.seq }));
+        }
         if (!waits) return listener.message(isPictured && isAskedToPlay ? asPlaying(message) : message);
         held = message;
         beforeFrame(release);
@@ -51,6 +56,7 @@ export function withFrameTiming(
     return {
       post: (message) => {
         if (message.type === 'start') isPictured = message.session === pictured;
+        if (message.type === 'direct') isSkipping = message.direction?.skips === true;
         if (message.type === 'clock') isAskedToPlay = message.command.type === 'play';
         // Delay the ack, because waking the host during a frame may take CPU time from rendering.
         if (message.type === 'ack') afterFrame(() => isClosed || port.post(message));
