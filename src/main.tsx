@@ -5,7 +5,7 @@ import './app/ui/parts.css';
 import './app/ui/controls.css';
 import { StrictMode } from 'react';
 import { createRoot } from 'react-dom/client';
-import { prefetch, simulationWorker } from './simulation-worker.ts';
+import { keepAsNext, prefetch, simulationWorker } from './simulation-worker.ts';
 import { App } from './app/App.tsx';
 import { changeLanguage } from './app/i18n/index.ts';
 import { afterFrame, beforeFrame, nextFrame } from './app/ui/frames.ts';
@@ -55,7 +55,7 @@ function viewerAddress(path: string): string {
   return url.href;
 }
 
-const toWorker: Connect = (listener) => workerPort(simulationWorker(), listener, import.meta.env.DEV);
+const toWorker: Connect = (listener) => workerPort(simulationWorker(), listener, keepAsNext, import.meta.env.DEV);
 // In development a silent worker is probably at a breakpoint.
 const connect = import.meta.env.DEV ? toWorker : withWatchdog(toWorker);
 const frameCallbacks = { beforeFrame, afterFrame };

@@ -1,7 +1,7 @@
 import type { Begun } from './first-script.ts';
 import type { Foresight } from './protocol/index.ts';
 
-/** How long an unused prefetched session is kept in its worker. */
+/** How long a spare worker is kept. */
 const PATIENCE_MS = 60_000;
 
 const open = (): Worker => new Worker(new URL('./hosts/worker/worker.ts', import.meta.url), { type: 'module' });
@@ -13,10 +13,16 @@ if (next) next.onerror = forget;
 
 /** Starts a session that is likely to be opened next in a spare worker. Replaces any earlier prefetched session. */
 export function prefetch(session: Foresight['session']): void {
-  next ??= open();
+  keepAsNext(next ?? open());
+  next!.postMessage({ type: 'foresee', session } satisfies Foresight);
+}
+
+/** Keeps a worker for the next session, unless there is one. A worker that has run has its code loaded and compiled. */
+export function keepAsNext(worker: Worker): void {
+  if (next && next !== worker) return worker.terminate();
+  next = worker;
   // Nothing handles errors yet. The next worker will fail too and report the error.
   next.onerror = forget;
-  next.postMessage({ type: 'foresee', session } satisfies Foresight);
   clearTimeout(patience);
   patience = setTimeout(forget, PATIENCE_MS);
 }

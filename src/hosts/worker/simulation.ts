@@ -53,7 +53,6 @@ function prefetch(session: SessionFile): void {
 }
 
 function drop(): void {
-  if (!prefetched) return;
   prefetched = null;
   workerHost.forget();
 }
@@ -77,10 +76,7 @@ function isBegun(message: ViewerMessage): boolean {
 }
 
 /** A worker that runs out of memory dies without an event. The page detects that when the worker's lock is released. */
-let toldLife = false;
 function tellLife(): void {
-  if (toldLife) return;
-  toldLife = true;
   const lock = `kubeglass worker ${performance.timeOrigin} ${Math.random()}`;
   // The Web Locks API exists only in secure contexts.
   void (navigator.locks as LockManager | undefined)
@@ -100,7 +96,7 @@ function startJob(request: JobRequest): void {
 self.onmessage = ({ data }: MessageEvent<ViewerMessage | Foresight | JobRequest>) => {
   if (data.type === 'job') return startJob(data);
   if (data.type === 'foresee') return prefetch(data.session);
-  tellLife();
+  if (data.type === 'start') tellLife();
   if (!isBegun(data)) workerHost.receive(data);
 };
 

@@ -195,7 +195,7 @@ export class WorkerHost {
     }
   }
 
-  /** Discards a prefetched session. */
+  /** Discards a session that was prefetched, or that another viewer has finished with. */
   forget(): void {
     this.run?.observer.detach();
     this.driver.cancel();
@@ -206,6 +206,7 @@ export class WorkerHost {
   }
 
   private start(session: SessionFile): void {
+    this.forget();
     this.beginning = session;
     try {
       this.begin(session, session.playheadUs, undefined, true);

@@ -11,6 +11,8 @@ export interface HostListener {
 export interface HostPort {
   post(message: ViewerMessage): void;
   close(): void;
+  /** Lets the worker outlive `close` and serve the next session. Its clock must stand, with no reply outstanding. */
+  spare?(): void;
 }
 
 /** Opens a connection to a new host. */
@@ -21,8 +23,17 @@ function whenFree(lock: string, signal: AbortSignal, call: () => void): void {
   navigator.locks.request(lock, { signal }, () => void (signal.aborted || call())).catch(() => undefined);
 }
 
-/** Uses a Web Worker as a host. `patient` disables the liveness check, for a worker that may be at a breakpoint. */
-export function workerPort(worker: Worker, listener: HostListener, patient = false): HostPort {
+/**
+ * Uses a Web Worker as a host. `onSpare` takes over a worker that was spared. `patient` disables the liveness check,
+ * for a worker that may be at a breakpoint.
+ */
+export function workerPort(
+  worker: Worker,
+  listener: HostListener,
+  onSpare: (worker: Worker) => void,
+  patient = false,
+): HostPort {
+  let isSpared = false;
   const monitor = patient
     ? undefined
     : monitorWorker(
@@ -46,7 +57,9 @@ export function workerPort(worker: Worker, listener: HostListener, patient = fal
       monitor?.end();
       closed.abort();
       worker.onmessage = worker.onerror = worker.onmessageerror = null;
-      worker.terminate();
+      if (isSpared) onSpare(worker);
+      else worker.terminate();
     },
+    spare: () => void (isSpared = true),
   };
 }

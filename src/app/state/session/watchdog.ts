@@ -46,6 +46,10 @@ export class WatchedPort implements HostPort {
     this.worker.close();
   }
 
+  spare(): void {
+    this.worker.spare?.();
+  }
+
   private receive(message: HostMessage): void {
     if (message.type === 'heartbeat') return this.beat(message);
     const session = this.session!;

@@ -187,6 +187,7 @@ async function play(
     }
     onVisits?.(playthrough.visits);
     await recorder.advance(TAIL_US);
+    await recorder.handOver();
     return slidesBefore(Infinity);
   } finally {
     recorder.close();

@@ -4,11 +4,12 @@ import { viewOf } from '../../lesson/page/index.ts';
 import type { SlideCluster } from '../../../protocol/index.ts';
 import { when } from '../../../app/state/time/waiting.ts';
 import { Store, TERMINAL } from '../../../app/state/index.ts';
-import { memorySessions } from '../../../app/state/session/index.ts';
+import { type HostPort, memorySessions } from '../../../app/state/session/index.ts';
 
 /** Runs a cluster out of sight and as fast as possible, in a simulation of its own. Close it after use. */
 export class Recorder implements ScriptTarget {
   readonly store: Store;
+  private port: HostPort | undefined;
   private readonly stopped: Promise<never>;
 
   /** Everything that is under way rejects when `signal` is aborted or the simulation fails. */
@@ -17,7 +18,7 @@ export class Recorder implements ScriptTarget {
     const connect = page.options.connectUnseen ?? page.options.connect;
     this.store = new Store({
       ...page.options,
-      connect,
+      connect: (listener) => (this.port = connect(listener)),
       attach: undefined,
       saved: memorySessions(),
       beside: page,
@@ -46,6 +47,13 @@ export class Recorder implements ScriptTarget {
   async open(cluster: SlideCluster): Promise<void> {
     this.store.session.start({ version: 1, ...cluster }, { paused: true });
     await this.unlessStopped(when(this.store, ({ ready }) => ready));
+  }
+
+  /** Leaves the simulation's worker to the page, which replays the recording much sooner in it. Call it before `close`. */
+  async handOver(): Promise<void> {
+    // Replies come in order, so none is outstanding after this one.
+    await this.unlessStopped(this.store.session.ask({ about: 'details', actor: '', topic: '' }));
+    this.port?.spare?.();
   }
 
   close(): void {
