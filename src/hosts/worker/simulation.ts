@@ -59,15 +59,15 @@ function drop(): void {
 
 /**
  * If the message starts the prefetched session, sends its buffered messages and returns true. Starting a different
- * session discards the prefetched one.
+ * session discards whichever one the worker had.
  */
 function isBegun(message: ViewerMessage): boolean {
-  if (!prefetched || message.type !== 'start') return false;
-  const { session, untold } = prefetched;
-  if (!isSame(session, message.session)) {
+  if (message.type !== 'start') return false;
+  if (!prefetched || !isSame(prefetched.session, message.session)) {
     drop();
     return false;
   }
+  const { untold } = prefetched;
   prefetched = null;
   // Skip the progress messages if the session is already ready.
   const isReady = untold.some(({ type }) => type === 'reset');

@@ -332,14 +332,15 @@ it('takes few turns while nothing moves, and the next one soon after a message',
   expect(bench.delayMs).toBeLessThan(16);
 });
 
-it('starts a second session as a new host would', () => {
+it('starts a session as a new host would, after it has forgotten another', () => {
   const [used, fresh] = [started(), started()];
   used.say({ type: 'command', id: 1, command: { type: 'fault', fault: 'power-off', target: 'node-1' } });
   used.say({ type: 'clock', command: { type: 'advance', toUs: 90_000_000 } });
   expect(used.delayMs).toBe(0);
   used.pass(200);
+  used.workerHost.forget();
   used.say({ type: 'start', session });
   used.pass(200);
   expect(used.last('reset')).toEqual(fresh.last('reset'));
-  expect(used.frames.at(-1)).toEqual({ ...fresh.frames[0], seq: used.frames.length });
+  expect(structuredClone(used.frames.at(-1))).toEqual(structuredClone({ ...fresh.frames[0], seq: used.frames.length }));
 });

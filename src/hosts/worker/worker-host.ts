@@ -206,7 +206,6 @@ export class WorkerHost {
   }
 
   private start(session: SessionFile): void {
-    this.forget();
     this.beginning = session;
     try {
       this.begin(session, session.playheadUs, undefined, true);

@@ -63,6 +63,7 @@ export class InProcessWorker {
         nowMs: () => performance.now() + this.workMs++,
         later: (run, delayMs) => void (this.nextTurn = { run, delayMs }),
       });
+      if ((message as ViewerMessage).type === 'start') this.host.forget();
       this.host.receive(message as ViewerMessage);
     }
   }
