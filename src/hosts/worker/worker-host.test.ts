@@ -319,7 +319,7 @@ it('takes few turns while nothing moves, and the next one soon after a message',
   const bench = new Bench();
   bench.say({ type: 'start', session });
   bench.pass(200);
-  expect(bench.delayMs).toBe(400);
+  expect(bench.delayMs).toBe(200);
   bench.say({ type: 'clock', command: { type: 'play' } });
   expect(bench.delayMs).toBe(8);
   bench.pass(200);

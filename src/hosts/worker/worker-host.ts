@@ -37,7 +37,7 @@ const TICK_MS = 8;
 const LIGHT_MS = 4;
 const SHOWN_WITHIN_MS = 32;
 /** While the clock stands and the viewer is up to date, turns only send the watchdog's heartbeats. */
-const STANDING_MS = 400;
+const STANDING_MS = 200;
 /** While nothing on the page moves with the virtual time, a turn for every browser frame would show nothing new. */
 const UNEVENTFUL_MS = 66;
 /**

@@ -63,6 +63,18 @@ test('the input that ends a rest still plays, pauses or rewinds', async () => {
   expect(isPaused()).toBe(true);
 });
 
+test('an input that overtakes the start of a rest leaves later rests working', async () => {
+  const { leave } = await open();
+  const stop = store().playback.subscribe(() => (stop(), dispatchEvent(new Event('pointermove'))));
+  await leave(600);
+  expect(isPaused()).toBe(false);
+  await leave(600);
+  expect(isPaused()).toBe(true);
+  dispatchEvent(new Event('pointermove'));
+  await leave(0);
+  expect(isPaused()).toBe(false);
+});
+
 test('a hidden tab rests after a minute, but not while something is in progress or a script waits', async () => {
   const { app, leave } = await open();
   await app.command({ type: 'speed', speed: 1 });

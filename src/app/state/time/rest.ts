@@ -19,7 +19,7 @@ let isWaking = false;
 /** Continues a resting cluster, and postpones its next rest. */
 export function wake(): void {
   attendedMs = performance.now();
-  isWaking ||= resume?.() ?? false;
+  if (resume?.()) isWaking = true;
   resume = undefined;
 }
 
