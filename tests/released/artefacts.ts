@@ -3,8 +3,11 @@ import { join } from 'node:path';
 import { expect } from 'vitest';
 import type { Checked, SessionFile } from '../../src/protocol/index.ts';
 
+/** The releases with built-in lessons, oldest first. Each has a `steps.json` and a `revisions.json`. */
+export const lessonReleases = ['f19bb757', '7c079287', 'bce8a69d', '664ef999', 'e6f436fa'] as const;
+
 /** Reads the samples that a release produced. `released` returns a sample's path. */
-export function samplesOf(commit: '67de7cb' | '3823ad8' | 'f19bb757' | '7c079287' | 'bce8a69d' | '664ef999') {
+export function samplesOf(commit: '67de7cb' | '3823ad8' | (typeof lessonReleases)[number]) {
   const released = (name: string): string => join(import.meta.dirname, commit, name);
   const textOf = (name: string): string => readFileSync(released(name), 'utf8');
   return { released, textOf, jsonOf: <T = unknown>(name: string): T => JSON.parse(textOf(name)) as T };

@@ -3,27 +3,26 @@ import { readHandIns } from '../../src/features/homework/logic/hand-in.ts';
 import { graded } from '../../src/features/homework/tests/student.ts';
 import { catalog } from '../../src/features/lesson/page/course/catalog.ts';
 import { earlierSource } from '../../src/features/lesson/page/course/earlier-lessons.ts';
-import { releasedLesson } from '../../src/features/lesson/page/course/released-places.ts';
 import { placeOf, readPlace } from '../../src/features/lesson/page/progress/place.ts';
 import { movedPlace } from '../../src/features/lesson/page/updated/moved-place.ts';
 import '../../src/session/preload.ts';
 import { builtInLesson, lessonFrom, webLesson } from '../harness/lessons.ts';
-import { samplesOf } from './artefacts.ts';
+import { lessonReleases, samplesOf } from './artefacts.ts';
 
 const { textOf, jsonOf } = samplesOf('664ef999');
 const place = readPlace(jsonOf<Record<string, string>>('place.json')['kubeglass.unfinished:nine-steps']!)!;
 const nineSteps = lessonFrom((await earlierSource('nine-steps', place.revision))!);
 
-test('the released text of every changed lesson is kept', async () => {
+const currentRevisions = new Map(catalog.map(({ id }) => [id, builtInLesson(id).revision]));
+
+test.each(lessonReleases)('the text of every lesson that has changed since %s is kept', async (commit) => {
   const commands: string[] = [];
-  for (const { id, path } of catalog) {
-    const revision = releasedLesson(id)?.revision;
-    if (revision === undefined) continue;
+  for (const [id, revision] of Object.entries(samplesOf(commit).jsonOf<Record<string, string>>('revisions.json'))) {
     const source = await earlierSource(id, revision);
     const file = `src/features/lesson/page/course/earlier/${id}.${revision}.txt`;
     if (source) expect(lessonFrom(source).revision, `The revision of ${file} must never change`).toBe(revision);
-    else if (builtInLesson(id).revision !== revision)
-      commands.push(`git show 664ef999:${path.replaceAll('../', '')} > ${file}`);
+    else if (currentRevisions.get(id) !== revision)
+      commands.push(`git show $(git grep -l '^id: ${id}$' ${commit} -- 'lessons/*' ':!*.ko.md' | head -1) > ${file}`);
   }
   expect(commands, `Hand-ins and saved clusters need these files:\n${commands.join('\n')}\n`).toEqual([]);
 });

@@ -3,7 +3,7 @@ import { isExam, loadLesson, type LoadedLesson } from '../../src/features/lesson
 import { releasedLesson } from '../../src/features/lesson/page/course/released-places.ts';
 import { numberedSteps, replacedSteps } from '../../src/features/lesson/page/course/released-steps.ts';
 import { linkedStepIndex } from '../../src/features/lesson/page/course/step-links.ts';
-import { samplesOf } from './artefacts.ts';
+import { lessonReleases, samplesOf } from './artefacts.ts';
 
 const TABLES = 'src/features/lesson/page/course/released-steps.ts';
 
@@ -13,8 +13,8 @@ function stepsOf(commit: Parameters<typeof samplesOf>[0]): Map<string, string[]>
   return new Map(lessons.map(([key, ids]) => [key, ids.split(' ')]));
 }
 
-/** Where releases gave a number to different steps, the first in this list keeps it. Add a new release at the end. */
-const releases = [stepsOf('7c079287'), stepsOf('f19bb757'), stepsOf('bce8a69d'), stepsOf('664ef999')];
+/** Where releases gave a number to different steps, the first in this list keeps it. */
+const releases = [...new Set(['7c079287' as const, ...lessonReleases])].map(stepsOf);
 const keys = [...new Set(releases.flatMap((release) => [...release.keys()]))];
 const releasedIds = (key: string): string[] => [...new Set(releases.flatMap((release) => release.get(key) ?? []))];
 

@@ -2,10 +2,10 @@
 
 /**
  * By lesson, the IDs of the steps that the numbers 1, 2, 3… name in a link. Don't change a row when you edit its lesson.
- * The order is that of release bce8a69d. Numbers and lessons that only f19bb757 or 664ef999 had follow that release.
+ * The order is that of release bce8a69d. Numbers and lessons that it didn't have follow the first release that did.
  */
 export const numberedSteps: Readonly<Record<string, string>> = {
-  'first-visit': 'apply running power-off replaced power-on step-6',
+  'first-visit': 'apply running power-off replaced power-on step-6 step-6',
   'the-house': 'cluster predict scale api-server etcd controllers scheduler kubelet kube-proxy question goal summary',
   'say-it-once': 'drift predict apply reconciled again question change summary question summary',
   'first-manifest': 'fields write stored question predict rename two-pods goal summary',
@@ -19,7 +19,7 @@ export const numberedSteps: Readonly<Record<string, string>> = {
     'compare summary',
   'push-once': 'predict power-off failing noticed replaced orchestrators question goal summary',
   'pod-dies':
-    'predict-delete delete replaced predict-crash crash restarted bare-pod try adopted quarantine summary summary',
+    'predict-delete delete replaced predict-crash crash restarted bare-pod try adopted quarantine summary summary summary',
   deployment: 'order update rolling unavailable predict-typo undo trigger no-surge summary',
   'multi-container': 'init request share logs predict-crash together add-sidecar summary summary',
   probes: 'predict-hang hang liveness hang-again restarted crash-loop startup summary summary',
@@ -38,7 +38,7 @@ export const numberedSteps: Readonly<Record<string, string>> = {
   volumes: 'claim write predict drain survived keep-drafts summary summary summary',
   statefulsets: 'scale delete same predict power-off stuck taint recovered summary',
   namespaces: 'predict scale refused role test network grant summary summary',
-  helm: 'install predict upgrade forget image rollback both summary',
+  helm: 'install predict upgrade forget image rollback both summary summary',
   'node-dies': 'when power-off silent not-ready evicted moved shorten errors faster summary',
   'line-cut': 'how-many cut not-ready four reach force heal question summary',
   draining: 'budget effect cordon cordoned drain protects uncordon summary summary',
@@ -76,16 +76,17 @@ export const numberedSteps: Readonly<Record<string, string>> = {
   'kubectl-refused': 'repair cause method',
   'unknown-hosts': 'repair cause method',
   'deleted-namespace': 'repair cause method',
-  'outage-probes': 'predict change spread loop cause prevent source summary',
-  'outage-priority': 'change predict trigger spread cause prevent source summary',
+  'outage-probes': 'predict change spread loop cause prevent source summary summary',
+  'outage-priority': 'change predict trigger spread cause prevent source summary summary',
   'outage-cronjob': 'predict change spread blocked cause prevent source summary',
   'outage-neighbor': 'predict change spread cause prevent source summary',
-  'outage-dns': 'predict change spread cause prevent source summary',
-  'outage-webhook': 'predict change spread stuck cause prevent source summary',
+  'outage-dns': 'predict change spread cause prevent source summary source summary',
+  'outage-webhook': 'predict change spread stuck cause prevent source summary summary',
   lecture:
     'cluster control-plane nodes desired-state predict-created api-server etcd controllers scheduler kubelet ' +
     'running predict-delete control-loop predict-fit pending service kube-proxy predict-node heartbeats not-ready' +
-    ' evicted timeline predict-outage serving no-recovery summary predict-outage serving no-recovery summary',
+    ' evicted timeline predict-outage serving no-recovery summary predict-outage serving no-recovery summary ' +
+    'timeline predict-outage serving no-recovery no-scheduler summary',
 };
 
 /** By lesson, the ID of each removed step, and the ID of the step nearest in content, which may be removed too. */
