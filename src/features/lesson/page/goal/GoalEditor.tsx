@@ -119,6 +119,11 @@ export function GoalEditor({ player, manifest, hint, showsSolution }: GoalEditor
     kubectl.forget();
     await draft.reset(undo === 'rewind' ? player.rewindTo(player.visits.length - 1) : undefined);
   };
+  const edit = (next: string): void => {
+    // The editor also reports the text that it was given.
+    if (next !== draft.state.getState().text) player.state.setState({ watched: undefined });
+    draft.edit(next);
+  };
   const overwritten = [...new Set([...conflicts, ...drift])];
   return (
     <div ref={box} className="goal-manifest__box">
@@ -129,7 +134,7 @@ export function GoalEditor({ player, manifest, hint, showsSolution }: GoalEditor
             {hint.label}
           </button>
         )}
-        <SolutionLink isShown={showsSolution} solution={solution} editor={box} onUse={(next) => draft.edit(next)} />
+        <SolutionLink isShown={showsSolution} solution={solution} editor={box} onUse={edit} />
         <Examples player={player} beside={box} />
         <button type="button" className="link" title={t(`manifest.${undo}s`)} onClick={() => void reset()}>
           {t(`manifest.${undo}`)}
@@ -139,7 +144,7 @@ export function GoalEditor({ player, manifest, hint, showsSolution }: GoalEditor
         label={t('manifest.label')}
         text={text}
         problems={underlined}
-        onChange={(next) => draft.edit(next)}
+        onChange={edit}
         onSubmit={apply}
         extensions={extensions}
       />

@@ -1,19 +1,15 @@
-import { Fragment } from 'react';
-import { useStore } from 'zustand';
 import type { Action, Block, GuideStep } from '../../../../app/guide/document/model.ts';
-import { translate, useLanguage, useTexts, type Language } from '../../../../app/i18n/index.ts';
+import { translate, type Language } from '../../../../app/i18n/index.ts';
 import { store } from '../../../../app/state/index.ts';
 import { lazy } from '../../../../app/ui/lazy.tsx';
-import { changedObjects } from '../../logic/manifest/changes.ts';
 import { fillAll } from '../../logic/values.ts';
 import { fieldHelpTexts } from '../../text/index.ts';
 import { textAt } from '../guide/document.ts';
-import { actionText } from '../guide/interlude.ts';
 import type { Player } from '../player/player.ts';
 import { checklistBlock } from '../task-tests/Checklist.tsx';
 import { BusyTerminal } from './BusyTerminal.tsx';
+import { Changes } from './Changes.tsx';
 import { roundBlocks } from './Round.tsx';
-import { SignedLine } from './SignedLine.tsx';
 import { wrongSelector } from '../../logic/wrong-selector.ts';
 import './goal.css';
 
@@ -52,37 +48,6 @@ export function selectorBlock(player: Player, language: Language): Block | undef
       tone: 'warn',
       text: translate('goal', language)(`selector.${wrong.reason}`, { ...wrong }),
     }
-  );
-}
-
-function Changes({ player }: { readonly player: Player }) {
-  const { t } = useTexts('goal');
-  // The learner can go on changing the cluster.
-  useStore(store().playback, ({ revision }) => revision);
-  const objects = changedObjects(store().world.between(player.visits.at(-1)!.us, Infinity));
-  const language = useLanguage();
-  const faults = store().session.file.commands.flatMap(({ atUs, command }) =>
-    atUs >= player.visits.at(-1)!.us && command.type === 'fault' ? actionText(command, language) : [],
-  );
-  // Moves on the stage have their result there.
-  if (objects.length + faults.length === 0 || player.step!.speed) return null;
-  return (
-    <div className="goal-changes" data-wide={player.step!.manifest && ''}>
-      <strong>{t('changes.title')}</strong>
-      <pre className="card--well">
-        {faults.map((text, index) => (
-          <b key={index}>{text}</b>
-        ))}
-        {objects.map(({ name, change, lines }, index) => (
-          <Fragment key={index}>
-            <b>{t(`changes.${change}`, { name })}</b>
-            {lines.map((line, at) => (
-              <SignedLine key={at} line={line} />
-            ))}
-          </Fragment>
-        ))}
-      </pre>
-    </div>
   );
 }
 

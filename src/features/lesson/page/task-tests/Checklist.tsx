@@ -23,7 +23,7 @@ function Row({
   readonly text: RichText;
   readonly children?: ReactNode;
 }) {
-  const { t } = useTexts('goal');
+  const { t } = useTexts('taskTests');
   const StateIcon = icons[state];
   return (
     <li data-state={state}>
@@ -50,7 +50,7 @@ function testState({ results, running, isOutdated }: TestsState, index: number):
 
 /** The goal of the task that is shown: its labeled conditions and its tests, each with its state. */
 function Checklist({ player, isDone }: { readonly player: Player; readonly isDone: boolean }) {
-  const { t } = useTexts('goal');
+  const { t } = useTexts('taskTests');
   const { at, conditions, tests, watched, waiting } = useStore(player.state);
   const text = textAt(player, at, useLanguage());
   const { labels } = text.step;
@@ -108,7 +108,7 @@ export function failureBlock(player: Player): Block | undefined {
   if (!failure) return undefined;
   const content = (
     <div>
-      {isOutdated && <p className="checklist__outdated">{translate('goal')('outdated')}</p>}
+      {isOutdated && <p className="checklist__outdated">{translate('taskTests')('outdated')}</p>}
       <FailedTest player={player} index={index} failure={failure} />
     </div>
   );

@@ -14,7 +14,7 @@ import { explain } from './explain.ts';
 
 /** `tone` is undefined while the test is still playing. */
 function TestVerdict({ tone }: { readonly tone: 'ok' | 'bad' | undefined }) {
-  const { t } = useTexts('goal');
+  const { t } = useTexts('taskTests');
   if (tone === 'bad') return <CircleX role="img" aria-label={t('states.failed')} />;
   if (tone === 'ok') return <CircleCheck role="img" aria-label={t('states.met')} />;
   return <Circle role="img" aria-label={t('states.checking')} />;
@@ -44,7 +44,7 @@ interface ResultsProps {
  * and either can be put on the stage.
  */
 export function TestResults({ player, watched, playedUs }: ResultsProps) {
-  const { t } = useTexts('goal');
+  const { t } = useTexts('taskTests');
   const language = useLanguage();
   const { at, tests } = player.state.getState();
   const { index, isBefore = false, result: yours } = watched;

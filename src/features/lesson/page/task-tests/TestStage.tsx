@@ -49,7 +49,7 @@ function useRoomFor({ view: name }: TaskTest): void {
 }
 
 function WatchedTest({ player, watched }: WatchedProps) {
-  const { t } = useTexts('goal');
+  const { t } = useTexts('taskTests');
   const { at, tests } = player.state.getState();
   const { index } = watched;
   const before = watched.isBefore ? tests.before : undefined;
@@ -105,7 +105,7 @@ function Progress({
   result,
   copy,
 }: WatchedProps & { readonly result: TestResult; readonly copy: Store | undefined }) {
-  const { t } = useTexts('goal');
+  const { t } = useTexts('taskTests');
   const language = useLanguage();
   const { fromUs, endUs } = result;
   const us = useStore((copy ?? store()).playback, (playback) => (copy ? viewUs(playback) : fromUs));

@@ -1,18 +1,5 @@
-/** A goal's checklist, its manifest, and its tests on the stage. */
+/** A goal's manifest, and what the guide says once it's solved. */
 export const goal = {
-  goal: 'Goal',
-  states: {
-    open: 'To do',
-    checking: 'Checking',
-    met: 'Done',
-    failed: 'Failed',
-  },
-  test: '(test)',
-  running: 'Running test {{current}} of {{total}} on a copy of your cluster…',
-  crashed: "The tests couldn't finish. Select Check to try again.",
-  outdated: 'From the last run. The tests will run again.',
-  watch: 'Watch',
-  again: 'Again',
   solved: 'Solved',
   round: { left: 'Time left', used: 'Time taken', failed: 'Failed requests' },
   changes: {
@@ -94,31 +81,5 @@ export const goal = {
     immutable: "`{{name}}` can't be changed this way once the object exists.",
     invalid: "`{{name}}` isn't valid: {{detail}}",
     refused: '{{detail}}',
-  },
-  comparing: 'Running the test without your changes, to compare…',
-  stage: {
-    label: 'Test',
-    title: 'Test: {{name}}',
-    copy: 'on a copy of your cluster',
-    unchanged: 'on a copy without your changes',
-    picture: "The test's cluster",
-    preparing: "Preparing the test's cluster…",
-    time: 'Time in the test',
-    again: 'Replay',
-    back: 'Back to your cluster',
-  },
-  result: {
-    title: 'Results',
-    before: 'Before',
-    yours: 'Yours',
-    show: {
-      before: 'Watch the test without your changes',
-      yours: 'Watch the test with your changes',
-    },
-    failed_one: '{{count}} request failed',
-    failed_other: '{{count}} requests failed',
-    peak: '`{{field}}` went up to {{value}}',
-    after: 'After {{time}}',
-    late: 'Still not after {{time}}',
   },
 } as const;

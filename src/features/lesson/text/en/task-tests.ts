@@ -1,4 +1,4 @@
-/** Why a test or a condition failed. */
+/** A task's checklist, its tests on the stage, and why a test or a condition failed. */
 export const taskTests = {
   subject: {
     field: '{{field}} of {{object}}',
@@ -127,4 +127,43 @@ export const taskTests = {
   within: 'within {{duration}}',
   lasting: 'for {{duration}}',
   throughout: 'throughout the test',
+  goal: 'Goal',
+  states: {
+    open: 'To do',
+    checking: 'Checking',
+    met: 'Done',
+    failed: 'Failed',
+  },
+  test: '(test)',
+  running: 'Running test {{current}} of {{total}} on a copy of your cluster…',
+  crashed: "The tests couldn't finish. Select Check to try again.",
+  outdated: 'From the last run. The tests will run again.',
+  watch: 'Watch',
+  again: 'Again',
+  comparing: 'Running the test without your changes, to compare…',
+  stage: {
+    label: 'Test',
+    title: 'Test: {{name}}',
+    copy: 'on a copy of your cluster',
+    unchanged: 'on a copy without your changes',
+    picture: "The test's cluster",
+    preparing: "Preparing the test's cluster…",
+    time: 'Time in the test',
+    again: 'Replay',
+    back: 'Back to your cluster',
+  },
+  result: {
+    title: 'Results',
+    before: 'Before',
+    yours: 'Yours',
+    show: {
+      before: 'Watch the test without your changes',
+      yours: 'Watch the test with your changes',
+    },
+    failed_one: '{{count}} request failed',
+    failed_other: '{{count}} requests failed',
+    peak: '`{{field}}` went up to {{value}}',
+    after: 'After {{time}}',
+    late: 'Still not after {{time}}',
+  },
 } as const;

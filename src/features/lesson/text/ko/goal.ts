@@ -2,19 +2,6 @@ import type { Translation } from '../../../../app/i18n/translation.ts';
 import type { goal as english } from '../en/goal.ts';
 
 export const goal: Translation<typeof english> = {
-  goal: '목표',
-  states: {
-    open: '미완료',
-    checking: '확인 중',
-    met: '완료',
-    failed: '실패',
-  },
-  test: '(테스트)',
-  running: '클러스터 복사본에서 테스트 실행 중({{current}}/{{total}})…',
-  crashed: '테스트를 끝내지 못했습니다. 확인 버튼을 눌러 다시 시도하세요.',
-  outdated: '이전 실행 결과입니다. 테스트는 다시 실행됩니다.',
-  watch: '보기',
-  again: '다시 보기',
   solved: '해결했습니다',
   round: { left: '남은 시간', used: '걸린 시간', failed: '실패한 요청' },
   changes: {
@@ -97,31 +84,5 @@ export const goal: Translation<typeof english> = {
     immutable: '이미 생성된 오브젝트의 `{{name}}` 필드는 이렇게 변경할 수 없습니다.',
     invalid: '`{{name}}` 값이 올바르지 않습니다: {{detail}}',
     refused: '{{detail}}',
-  },
-  comparing: '비교를 위해 변경 전 상태로 테스트하는 중…',
-  stage: {
-    label: '테스트',
-    title: '테스트: {{name}}',
-    copy: '내 클러스터의 복사본',
-    unchanged: '변경 전 클러스터의 복사본',
-    picture: '테스트용 클러스터',
-    preparing: '테스트용 클러스터 준비 중…',
-    time: '테스트 경과 시간',
-    again: '다시 재생',
-    back: '내 클러스터로 돌아가기',
-  },
-  result: {
-    title: '결과',
-    before: '변경 전',
-    yours: '변경 후',
-    show: {
-      before: '변경 전 클러스터의 테스트 보기',
-      yours: '변경 후 클러스터의 테스트 보기',
-    },
-    failed_one: '요청 {{count}}건 실패',
-    failed_other: '요청 {{count}}건 실패',
-    peak: '`{{field}}` 최댓값 {{value}}',
-    after: '{{time}} 만에 완료',
-    late: '{{time}} 후에도 미완료',
   },
 };
