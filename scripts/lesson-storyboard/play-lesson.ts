@@ -1,6 +1,7 @@
 import type { Page } from 'playwright-core';
 import { isTask, type Lesson, type LessonLanguage, type Step } from '../../src/features/lesson/logic/lesson.ts';
 import { fillAll } from '../../src/features/lesson/logic/values.ts';
+import { hasVerdictFirst } from '../../src/features/lesson/logic/verdict.ts';
 import type { LessonPlace } from '../../src/features/lesson/page/progress/place.ts';
 import { goal as englishGoal } from '../../src/features/lesson/text/en/goal.ts';
 import { lesson as english } from '../../src/features/lesson/text/en/lesson.ts';
@@ -20,9 +21,10 @@ async function visitsOf(page: Page): Promise<LessonPlace['visits']> {
 }
 
 /** Plays the open lesson with the correct answers and the solutions. Captures each step and each solved goal. */
-export async function playLesson(board: Storyboard, { steps }: Lesson, language: LessonLanguage): Promise<void> {
+export async function playLesson(board: Storyboard, { id, steps }: Lesson, language: LessonLanguage): Promise<void> {
   for (const [index, step] of steps.entries()) {
     await reach(board, index, language);
+    if (hasVerdictFirst({ id, steps }, index)) await passVerdict(board, index, language);
     await board.capture(`Step ${index + 1} (${step.id})`);
     if (index < steps.length - 1) await complete(board, step, index);
   }
@@ -46,6 +48,12 @@ async function reach(board: Storyboard, index: number, language: LessonLanguage)
 async function finishComparison(page: Page): Promise<void> {
   for (const busy of ['.checklist__comparing', '.test-results li:not([data-tone])'])
     await page.locator(busy).first().waitFor({ state: 'detached', timeout: 60_000 });
+}
+
+async function passVerdict(board: Storyboard, index: number, language: LessonLanguage): Promise<void> {
+  await waitForGuide(board.page, 'the verdict', ({ title }) => title === texts[language].predictionResult);
+  await board.capture(`Before step ${index + 1}`);
+  await board.page.locator('.guide__next').click();
 }
 
 /** Rejects if a choice that names something has no outline on the stage. */

@@ -71,7 +71,8 @@ test("a click on kubectl's card opens the terminal", async () => {
 test('a prediction that is answered much later says when', async () => {
   await openApp({ first: true, hash: '#lesson=the-house' });
   await press('Next');
+  await shows('Step 8 checks your prediction.');
   await click('radio', 'The control plane');
   await press('Check');
-  await shows('Step 8 checks your prediction.');
+  await waitFor(() => expect(document.body).not.toHaveTextContent('checks your prediction'));
 });

@@ -57,7 +57,6 @@ export function DocumentView({ document, ref }: DocumentViewProps) {
               {...(isCaption && { role: 'status', 'aria-label': t('caption') })}
             >
               {notice && <p className="card--well guide__notice">{notice}</p>}
-              {!!step.recap?.length && <div className="guide__recap">{step.recap.map(render)}</div>}
               {step.title.length > 0 && (
                 <h2 key={JSON.stringify(step.title)} className="guide__title">
                   <Text text={step.title} />

@@ -94,8 +94,6 @@ export interface GuideStep {
   /** When it changes, the guide scrolls to the top and moves the focus. */
   readonly id: string;
   readonly title: RichText;
-  /** What concludes an earlier step. It's shown above the title. */
-  readonly recap?: readonly Block[];
   /** The outcome of a task. On a phone, it takes the room and the focus from the terminal. */
   readonly isResult?: boolean;
   readonly blocks: readonly Block[];

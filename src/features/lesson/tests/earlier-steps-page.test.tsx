@@ -1,12 +1,12 @@
 import { act, waitFor } from '@testing-library/react';
 import { expect, test } from 'vitest';
 import { openApp } from '../../../../tests/harness/app.tsx';
-import { region } from '../../../../tests/harness/app/find.ts';
+import { find, press, region } from '../../../../tests/harness/app/find.ts';
 import { webLesson } from '../../../../tests/harness/lessons.ts';
 import { store } from '../../../app/state/index.ts';
 import { enterLesson } from '../page/open/activity.ts';
 import { addOwnLesson } from '../page/course/own-lessons.ts';
-import { clickInLesson, lessonShows, pressInLesson, says } from './lesson-page.ts';
+import { answerInLesson, clickInLesson, lesson, lessonShows, pressInLesson, says } from './lesson-page.ts';
 
 const SHOW = 'show: [control-plane]';
 const source = webLesson(
@@ -26,7 +26,9 @@ test("a step shows its own decisions, and neither an earlier step's nor its setu
   act(() => void enterLesson(addOwnLesson('web', { source })));
   await clickInLesson('radio', 'Three');
   await pressInLesson('Check');
-  await lessonShows('Your prediction was correct.Scale');
+  await lessonShows('Your prediction was correct.');
+  await pressInLesson('Next');
+  await says('Scale');
   await app.command({ type: 'kubectl', line: 'kubectl scale deploy web --replicas=3' });
   await says('Request');
   const stage = await region('Stage');
@@ -60,4 +62,25 @@ test("a task to stop the right component hides the cards' roles until the next s
   await app.command({ type: 'fault', fault: 'stop', target: 'node-1/kubelet' });
   await says('End');
   await waitFor(() => expect(role()).toHaveStyle({ visibility: 'visible' }));
+});
+
+test("a prediction's verdict is shown by itself before a task, and again after Back or a new prediction", async () => {
+  await openApp({ hash: '#start=shop' });
+  const choices = 'choices: [{text: Three, correct: true, why: It scales.}, {text: Two, why: One is missing.}]';
+  const task = 'reveal: guess\nverify: [{get: pods}]\ncheck: [{get: pods, count: 3}]\nsolution: kubectl get pods';
+  const guess = webLesson(['Guess', `id: guess\npredict: true\n${choices}`], ['Scale', task], ['End']);
+  act(() => void enterLesson(addOwnLesson('web', { source: guess })));
+  await answerInLesson('Two');
+  await lessonShows('Prediction resultNot quite. You predicted: TwoOne is missing.Correct answer: Three. It scales.');
+  expect(lesson()).not.toHaveTextContent('Scale');
+  await pressInLesson('Next');
+  await says('Scale');
+  expect(lesson()).not.toHaveTextContent('You predicted');
+  await pressInLesson('Back');
+  await says('Prediction result');
+  await pressInLesson('Next');
+  await pressInLesson('Start over');
+  await press('Start over', await find('dialog', 'Start this lesson over?'));
+  await answerInLesson('Three');
+  await lessonShows('Your prediction was correct.Correct answer: Three. It scales.');
 });

@@ -52,7 +52,7 @@ test('the way on from a wrong answer or prediction shows the right one', async (
   await user.click(card('node-1'));
   expect(within(lesson()).getByRole('radio', { name: 'A node' })).toBeChecked();
   await pressInLesson('Check');
-  await lessonShows('Too early. Correct answer: The scheduler.');
+  await lessonShows('Too early.Correct answer: The scheduler. It picks one.');
 });
 
 test('the step after a deletion keeps its evidence, without the terminal or the inspector', async () => {

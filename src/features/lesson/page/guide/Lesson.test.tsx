@@ -71,7 +71,9 @@ solution: kubectl scale deploy web --replicas=3`,
   );
   screen.getByRole('slider', { name: 'Replicas' }).focus();
   await userEvent.keyboard('{ArrowRight}');
-  await shows('There are 3 podsNot quite. You predicted: NoIt scales. Correct answer: Three.<b>bold</b> Docs');
+  await shows('Prediction resultNot quite. You predicted: NoIt scales.Correct answer: Three.');
+  await press('Next');
+  await shows('There are 3 pods<b>bold</b> Docs');
   expect(screen.getByRole('link', { name: 'Docs' })).toHaveAttribute('rel', 'noopener noreferrer');
   expect(progress().getState().finished).toMatchObject({ 'own:web': { right: 0, of: 0 } });
 });

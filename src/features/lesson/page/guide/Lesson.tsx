@@ -21,7 +21,7 @@ import {
 import { useScene } from '../../../story/page/useScene.ts';
 import { activePlayer } from '../player/active-player.ts';
 import { buttonBlock, rewindAction, stepControls } from './controls.tsx';
-import { diagnosisOf, scoreOf, stepText } from './document.ts';
+import { diagnosisOf, scoreOf, stepText, verdictBefore } from './document.ts';
 import { openOwnLesson, withGradedText } from '../graded/entry.ts';
 import { Dialog } from '../../../../app/ui/Dialog.tsx';
 import { Button } from '../../../../app/ui/index.ts';
@@ -123,6 +123,10 @@ function PlayedLesson(props: LessonProps & { readonly lesson: LoadedLesson }) {
   useEffect(() => void (left && onLesson(null)), [left, onLesson]);
   usePublishedStep(player, at, language);
   useEffect(() => {
+    // After a rewind, the learner can predict again.
+    if (player.state.getState().verdict?.at !== at) player.state.setState({ verdict: undefined });
+  }, [player, at]);
+  useEffect(() => {
     if (!player.isAtEnding) return;
     saveProgress({ finished: { [progressKeyOf(lesson.key)]: scoreOf(player) } });
     const next = entryAfter(lesson.key, progress().getState().finished);
@@ -180,7 +184,7 @@ function pastNotice(player: Player, language: Language): string | undefined {
 export function lessonDocument(player: Player, props: LessonProps, language: Language): GuideDocument {
   const [t, tGuide] = [translate('lesson', language), translate('guide', language)];
   const { lesson, step } = player;
-  const { at, waiting, stuck, restarted, continuedAt, updatedAt, isSolved } = player.state.getState();
+  const { at, waiting, stuck, restarted, continuedAt, updatedAt, isSolved, watched } = player.state.getState();
   const { title, summary, steps } = textIn(lesson, language);
   const titled = steps.filter((text) => text.title.length > 0).length;
   // Homework counts the steps that are graded, which leaves out the ending.
@@ -204,8 +208,13 @@ export function lessonDocument(player: Player, props: LessonProps, language: Lan
     const blocks: Block[] = [{ kind: 'paragraph', text: [{ text: summary }] }];
     return { ...frame, loading: true, step: { id: 'loading', title: t('loading'), blocks } };
   }
-  const solved = isSolved && !player.isBehind && waiting === 'no' && checklists.current()?.solvedStep(player, language);
+  const isOver = isSolved && !watched?.holdsVerdict && !player.isBehind && waiting === 'no';
+  const solved = isOver && checklists.current()?.solvedStep(player, language);
   if (solved) return { ...frame, step: solved, next: nextAction(player, language) };
+  const verdict = waiting === 'no' && verdictBefore(player, at, language);
+  const turn = (isShown: boolean) => (): void => player.state.setState({ verdict: { at, isShown } });
+  if (verdict && showsVerdict(player)) return { ...frame, step: verdict, next: { ...frame.next, run: turn(false) } };
+  const back = verdict ? { ...frame.back, run: turn(true) } : frame.back;
   const text = stepText(player, at, language, (block) => buttonBlock(player, block, language));
   const notice = compact<Block>(
     restarted && at === 0 && { kind: 'note', text: t('restarted') },
@@ -213,14 +222,22 @@ export function lessonDocument(player: Player, props: LessonProps, language: Lan
     at === updatedAt && { kind: 'note', text: t('updated.note') },
   );
   const shown = { ...text, blocks: [...notice, ...text.blocks, ...stepControls(player, step, language)] };
-  if (player.isAtEnding) return { ...frame, ...endingOf(player, shown, props, language) };
-  return { ...frame, step: shown, next: nextAction(player, language) };
+  if (player.isAtEnding) return { ...frame, back, ...endingOf(player, shown, props, language) };
+  return { ...frame, back, step: shown, next: nextAction(player, language) };
+}
+
+/** A verdict comes first, unless the learner has already started on the step, as before a reload. */
+function showsVerdict({ state, visits, step, isBehind }: Player): boolean {
+  const { at, verdict, answers, hints } = state.getState();
+  if (verdict?.at === at) return verdict.isShown;
+  return !isBehind && !visits[at]!.acted && hints === 0 && !(step!.id in answers);
 }
 
 function nextAction(player: Player, language: Language): Action {
   const [t, tGuide] = [translate('lesson', language), translate('guide', language)];
-  const { waiting, isSolved, apply, feedback } = player.state.getState();
+  const { waiting, isSolved, apply, feedback, watched } = player.state.getState();
   if (waiting !== 'no') return { label: t('skip'), run: waiting === 'watching' ? () => player.skip() : undefined };
+  if (watched?.holdsVerdict) return { label: t('skip'), run: () => watched.clock.moveTo(1), primary: false };
   if (apply) return { label: t(player.step!.manifest?.replace ? 'replace' : 'apply'), run: apply };
   if (player.step!.countdown && !player.isBehind && !isSolved) {
     if (feedback?.kind === 'broken') return { ...rewindAction(player, language), label: t('round.again') };

@@ -1,4 +1,5 @@
-import { isScored, isTask, type TextBlock } from '../../logic/lesson.ts';
+import { isScored, type TextBlock } from '../../logic/lesson.ts';
+import { hasVerdictFirst } from '../../logic/verdict.ts';
 import type { Failure } from '../../logic/playthrough.ts';
 import { translate, type Language } from '../../../../app/i18n/index.ts';
 import { compact, type Block, type GuideStep, type RichText } from '../../../../app/guide/document/model.ts';
@@ -18,14 +19,18 @@ export function stepText(
   render: (block: TextBlock) => Block | undefined,
 ): GuideStep {
   const text = textAt(player, index, language);
-  const step = player.lesson.steps[index]!;
-  const verdict = revelation(player, index, language);
-  // Under the heading of a new question or task, the verdict would seem to be about that.
-  const asksMore = isTask(step) || step.choices !== undefined;
-  const blocks = [...(asksMore ? [] : verdict), ...text.step.blocks.map((block) => render(block) ?? text.block(block))];
+  const verdict = hasVerdictFirst(player.lesson, index) ? [] : revelation(player, index, language);
+  const blocks = [...verdict, ...text.step.blocks.map((block) => render(block) ?? text.block(block))];
   const remark = text.step.remarks[player.visits[index]?.remark ?? -1];
   if (remark) blocks.push({ kind: 'paragraph', text: text.inline(remark) });
-  return { id: String(index), title: text.title, blocks, ...(asksMore && { recap: verdict }) };
+  return { id: String(index), title: text.title, blocks: [...blocks, ...distantAnswer(player, index, language)] };
+}
+
+/** The verdict that is shown by itself before the step at `index`, if the learner made that prediction. */
+export function verdictBefore(player: Player, index: number, language: Language): GuideStep | undefined {
+  const blocks = hasVerdictFirst(player.lesson, index) ? revelation(player, index, language) : [];
+  const title = translate('lesson', language)('predictionResult');
+  return blocks.length > 0 ? { id: `${index} verdict`, title, blocks, isResult: true } : undefined;
 }
 
 function chosenAt(player: Player, index: number, language: Language) {
@@ -41,6 +46,7 @@ function chosenAt(player: Player, index: number, language: Language) {
       answer: text.plain(right.text),
       choice: text.plain(chosen.text),
       why,
+      reason: right.why ? text.inline(right.why) : [],
       correct: step.choices![answer]!.correct === true,
     }
   );
@@ -49,33 +55,36 @@ function chosenAt(player: Player, index: number, language: Language) {
 /** After this many steps, the learner needs to be reminded of a prediction. */
 const DISTANT = 3;
 
-/** After a prediction whose answer is several steps away, silence would be taken for agreement. */
-function pendingPrediction(player: Player, index: number, language: Language): Block[] {
-  const { steps } = player.lesson;
-  const revealed = steps[index - 1]?.predict ? steps.findIndex(({ reveal }) => reveal === steps[index - 1]!.id) : -1;
-  if (revealed - (index - 1) < DISTANT || !chosenAt(player, index - 1, language)) return [];
+/** Says when a prediction's answer is several steps away, because silence would be taken for agreement. */
+function distantAnswer({ lesson: { steps } }: Player, index: number, language: Language): Block[] {
+  const revealed = steps.findIndex(({ reveal }) => reveal === steps[index]!.id);
+  if (revealed - index < DISTANT) return [];
   return [{ kind: 'note', text: translate('lesson', language)('predictedLater', { step: revealed + 1 }) }];
 }
 
-/** Whether the prediction that this step reveals was right. The step's own text explains a correct one. */
+/** Whether the prediction that this step reveals was right. Within the step, its own text explains the correct choice. */
 function revelation(player: Player, index: number, language: Language): Block[] {
   const t = translate('lesson', language);
   const { steps } = player.lesson;
   const predicted = steps.findIndex(({ id }) => id === steps[index]!.reveal);
   const chosen = predicted < 0 ? undefined : chosenAt(player, predicted, language);
-  if (!chosen) return pendingPrediction(player, index, language);
-  const { correct, question, choice, answer, why } = chosen;
+  if (!chosen) return [];
+  const { correct, question, choice, answer, why, reason } = chosen;
+  const solution = { text: t('predictedAnswer', { answer }), bold: true };
+  const explanation = hasVerdictFirst(player.lesson, index)
+    ? compact<Block>(!correct && why && { kind: 'paragraph', text: why }, {
+        kind: 'paragraph',
+        text: [solution, { text: ' ' }, ...reason],
+      })
+    : // `why` is about the learner's choice, and would be misread after the correct one.
+      compact<Block>(!correct && { kind: 'note', text: [...(why ? [...why, { text: ' ' }] : []), solution] });
   return compact<Block>(
     index - predicted > DISTANT && {
       kind: 'paragraph',
       text: [{ text: t('predictedQuestion', { question }), italic: true }],
     },
     { kind: 'verdict', correct, text: correct ? t('predictedRight') : t('predictedWrong', { choice }) },
-    !correct && {
-      kind: 'note',
-      // `why` is about the learner's choice, and would be misread after the correct one.
-      text: [...(why ? [...why, { text: ' ' }] : []), { text: t('predictedAnswer', { answer }), bold: true }],
-    },
+    ...explanation,
   );
 }
 

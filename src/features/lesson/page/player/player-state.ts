@@ -46,6 +46,8 @@ export interface PlayerState {
   readonly stuck: Failure | undefined;
   /** The index of the submitted choice, by step ID. */
   readonly answers: Readonly<Record<string, number>>;
+  /** Set once the learner has moved between the step at `at` and the prediction's verdict that precedes it. */
+  readonly verdict?: { readonly at: number; readonly isShown: boolean } | undefined;
   /** How many hints are open. */
   readonly hints: number;
   readonly feedback: Feedback | undefined;

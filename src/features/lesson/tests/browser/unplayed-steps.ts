@@ -7,6 +7,7 @@ import type { GuideDocument } from '../../../../app/guide/document/model.ts';
 import type { Language } from '../../../../app/i18n/index.ts';
 import { store } from '../../../../app/state/index.ts';
 import { lessonFeature } from '../../feature.ts';
+import { hasVerdictFirst } from '../../logic/verdict.ts';
 import { enterLesson } from '../../page/open/activity.ts';
 import { catalog } from '../../page/course/catalog.ts';
 import { loadLesson, type LoadedLesson } from '../../page/course/load.ts';
@@ -29,8 +30,8 @@ const ignore = (): void => {};
 const sampleOf = (query: object): string =>
   'get' in query && !('jsonpath' in query || 'cel' in query) ? 'shop-7f9f4b45c8-2nvdv' : '10.244.1.9';
 
-/** The step as a learner finds it whose predictions were all wrong, which adds the most text. */
-function documentOf(lesson: LoadedLesson, at: number, language: Language): GuideDocument {
+/** The step as a learner finds it whose predictions were all wrong, which adds the most text, or its verdict. */
+function documentOf(lesson: LoadedLesson, at: number, isShown: boolean, language: Language): GuideDocument {
   const steps = lesson.steps.slice(0, at + 1);
   const queries = steps.flatMap(({ values = {} }) => Object.entries(values));
   const values = Object.fromEntries(queries.map(([name, query]) => [name, sampleOf(query)]));
@@ -39,7 +40,7 @@ function documentOf(lesson: LoadedLesson, at: number, language: Language): Guide
     .map(({ id, choices = [] }) => [id, choices.findIndex(({ correct }) => !correct)] as const);
   const player = new Player(store(), lesson);
   Object.assign(player['playthrough'], { visits: steps.map(() => ({ us: 0, values })) });
-  player.state.setState({ at, answers: Object.fromEntries(answers) });
+  player.state.setState({ at, answers: Object.fromEntries(answers), verdict: { at, isShown } });
   return lessonDocument(player, { id: lesson.key, hidden: false, onLesson: ignore, onLearn: ignore }, language);
 }
 
@@ -60,8 +61,11 @@ async function measure(selector: string, language: Language) {
   document.querySelector('main')!.style.display = 'none';
   for (const lesson of lessons)
     for (const at of lesson!.steps.keys()) {
-      flushSync(() => shown.setState(documentOf(lesson!, at, language), true));
-      const pixels = hiddenPixels(selector);
+      const pixelsOf = (isVerdict: boolean): number => {
+        flushSync(() => shown.setState(documentOf(lesson!, at, isVerdict, language), true));
+        return hiddenPixels(selector);
+      };
+      const pixels = Math.max(hasVerdictFirst(lesson!, at) ? pixelsOf(true) : 0, pixelsOf(false));
       result.steps++;
       if (pixels > 0) result.overflowing.push(`${lesson!.id}, step ${at + 1}: ${pixels} px`);
     }

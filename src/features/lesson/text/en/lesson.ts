@@ -52,6 +52,7 @@ export const lesson = {
   traffic: 'Send {{rate}} requests per second to {{name}}',
   past: 'The stage shows the past, as it was at this step. Next takes you back toward step {{step}}.',
   predictedLater: 'Step {{step}} checks your prediction.',
+  predictionResult: 'Prediction result',
   predictedRight: 'Your prediction was correct.',
   looksBack: 'This is the picture from step {{step}}.',
   showPicture: "Show this step's picture",
