@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { WireChange } from '../../../protocol/index.ts';
 import { applySummary } from '../logic/manifest/apply-summary.ts';
-import { changedObjects } from '../logic/manifest/changes.ts';
+import { changedFile, changedObjects } from '../logic/manifest/changes.ts';
 import { isDecided, measurementsOf, untilSuccess } from '../logic/task-tests/measurement.ts';
 import type { TestResult } from '../logic/task-tests/result.ts';
 
@@ -63,4 +63,34 @@ test("a solved goal's test ends where it had failed, before it breaks something 
 test('of a script, only the lines that changed are listed', () => {
   const [before, after] = ['abcdefg', 'abcXdefg'].map((lines) => ({ args: [[...lines].join('\n')] }));
   expect(changeOf(before!, after!)?.lines).toEqual(['+   X']);
+});
+
+test('removing a terminating object is a forced deletion, unless the learner created it', () => {
+  const [running, terminating] = [{}, { deletionTimestamp: 'now' }].map((more) => ({
+    object: { kind: 'Pod', metadata: { name: 'db-1', ...more } },
+  }));
+  const changesIn = (...versions: unknown[]) =>
+    changedObjects(
+      versions
+        .slice(1)
+        .map(
+          (after, at) =>
+            ({ isByUser: true, table: 'objects', key: 'a', before: versions[at], after }) as unknown as WireChange,
+        ),
+    ).map(({ change }) => change);
+  expect(changesIn(terminating, null)).toEqual(['forced']);
+  expect(changesIn(terminating, terminating, null)).toEqual(['forced']);
+  expect(changesIn(terminating, terminating)).toEqual([]);
+  expect(changesIn(running, terminating, null)).toEqual(['deleted']);
+  expect(changesIn(null, running, terminating, null)).toEqual([]);
+});
+
+test("a file's edit is listed unless an object's change shows it", () => {
+  const file = (replicas: number, tag: string) =>
+    `spec:\n  replicas: ${replicas}\n  containers:\n  - image: nginx:${tag}`;
+  const scaled = [changeOf({ replicas: 5 }, { replicas: 2 })!];
+  expect(changedFile('web.yaml', file(5, '1.27'), file(2, '1.28'), scaled)).toEqual([
+    { name: 'web.yaml', change: 'changed', lines: ['- image: nginx:1.27', '+ image: nginx:1.28'] },
+  ]);
+  expect(changedFile('web.yaml', file(5, '1.27'), `${file(2, '1.27')}\n`, scaled)).toEqual([]);
 });

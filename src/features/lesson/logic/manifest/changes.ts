@@ -2,11 +2,12 @@ import type { Change, ObjectRecord, WireChange } from '../../../../protocol/inde
 import { isObject } from '../../../../simulation/apimachinery/patch/json-value.ts';
 import { fieldOf, merged, readableDifferences, type Difference } from './differences.ts';
 import { editable, yamlOf } from './editable.ts';
+import { editedLines } from './edited-lines.ts';
 
 export interface ChangedObject {
   /** Such as `Deployment shop`. */
   readonly name: string;
-  readonly change: 'created' | 'changed' | 'restarted' | 'deleted';
+  readonly change: 'created' | 'changed' | 'restarted' | 'deleted' | 'forced';
   /** YAML, with `+ ` or `- ` before each line. */
   readonly lines: readonly string[];
 }
@@ -51,21 +52,29 @@ const linesOf = (differences: readonly Difference[]): string[] =>
 
 /** The net effect of the user's own writes, without what controllers changed in between. */
 export function changedObjects(changes: readonly (Change | WireChange)[]): ChangedObject[] {
-  const objects = new Map<string, { name: string; before: unknown; after: unknown }>();
+  const objects = new Map<
+    string,
+    { name: string; before: unknown; after: unknown; existed: boolean; isGone: boolean }
+  >();
   for (const change of changes) {
     if (!change.isByUser || change.table !== 'objects' || !('before' in change)) continue;
     const [from, to] = [objectOf(change.before), objectOf(change.after)];
     const { kind, metadata, type } = (to ?? from)!;
     // Helm's record of a release is compressed, and the release's objects show the change.
     if (type === 'helm.sh/release.v1') continue;
-    const { before, after } = objects.get(change.key) ?? { before: fieldsOf(from), after: fieldsOf(from) };
+    const untouched = { before: fieldsOf(from), after: fieldsOf(from), existed: from !== undefined };
+    const { before, after, existed } = objects.get(change.key) ?? untouched;
     objects.set(change.key, {
       name: `${kind} ${metadata.name}`,
       before,
       after: merged(fieldsOf(from), fieldsOf(to), after),
+      existed,
+      isGone: !to,
     });
   }
-  return [...objects.values()].flatMap(({ name, before, after }): ChangedObject | [] => {
+  return [...objects.values()].flatMap(({ name, before, after, existed, isGone }): ChangedObject | [] => {
+    // It was already terminating.
+    if (existed && !before && isGone) return { name, change: 'forced', lines: [] };
     if (!before || !after) return before === after ? [] : { name, change: after ? 'created' : 'deleted', lines: [] };
     // A Binding copies the node's topology labels to the pod.
     const isCopied = ({ path }: Difference): boolean => name.startsWith('Pod ') && path.at(-1)!.startsWith('topology.');
@@ -77,4 +86,21 @@ export function changedObjects(changes: readonly (Change | WireChange)[]): Chang
     if (lines.length > 0) return { name, change: 'changed', lines };
     return differences.some(isRestart) ? { name, change: 'restarted', lines } : [];
   });
+}
+
+/** The edits of a file that the changes of `objects` don't show, such as a value that the cluster had already. */
+export function changedFile(
+  name: string,
+  before: string,
+  after: string,
+  objects: readonly ChangedObject[],
+): ChangedObject[] {
+  const bare = (line: string): string => line.replace(/^(.)[\s-]*/, '$1 ').trimEnd();
+  const listed = new Set(objects.flatMap(({ lines }) => lines.map(bare)));
+  const onlyIn = (sign: string, text: string, other: string): string[] => {
+    const isEdited = editedLines(text, other);
+    return text.split('\n').flatMap((line, at) => (isEdited[at] && line.trim() ? bare(sign + line) : []));
+  };
+  const lines = [...onlyIn('-', before, after), ...onlyIn('+', after, before)].filter((line) => !listed.has(line));
+  return lines.length > 0 ? [{ name, change: 'changed', lines }] : [];
 }

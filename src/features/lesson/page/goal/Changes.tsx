@@ -1,18 +1,37 @@
-import { Fragment } from 'react';
+import { Fragment, useEffect, useState } from 'react';
 import { useStore } from 'zustand';
 import { useLanguage, useTexts } from '../../../../app/i18n/index.ts';
 import { store } from '../../../../app/state/index.ts';
-import { changedObjects } from '../../logic/manifest/changes.ts';
+import { HOME } from '../../../../app/state/commands/home.ts';
+import { changedFile, changedObjects } from '../../logic/manifest/changes.ts';
+import { fileText } from '../../logic/manifest/draft.ts';
 import { actionText } from '../guide/interlude.ts';
 import type { Player } from '../player/player.ts';
 import { SignedLine } from './SignedLine.tsx';
+import { useSolution } from './useSolution.ts';
 
-/** What the learner did to the cluster during the latest step. */
+/** The goal's file at the start of the step and when it was solved. Files have no history, so a replay has the first. */
+function useFile(player: Player): { name: string; before: string; after: string } | undefined {
+  const name = player.step!.manifest?.file;
+  const before = useSolution(player, name !== undefined)?.original;
+  const [after, setAfter] = useState<string>();
+  useEffect(() => {
+    if (name === undefined) return;
+    const answer = store().session.ask({ about: 'files' });
+    // It's rejected if another cluster is starting.
+    answer.then(({ files }) => setAfter(fileText(files, `${HOME}/${name}`))).catch(() => undefined);
+  }, [name]);
+  return name && before && after ? { name, before, after } : undefined;
+}
+
+/** What the learner did to the cluster and to the goal's file during the latest step. */
 export function Changes({ player }: { readonly player: Player }) {
   const { t } = useTexts('goal');
   // The learner can go on changing the cluster.
   useStore(store().playback, ({ revision }) => revision);
-  const objects = changedObjects(store().world.between(player.visits.at(-1)!.us, Infinity));
+  const written = changedObjects(store().world.between(player.visits.at(-1)!.us, Infinity));
+  const file = useFile(player);
+  const objects = [...(file ? changedFile(file.name, file.before, file.after, written) : []), ...written];
   const language = useLanguage();
   const faults = store().session.file.commands.flatMap(({ atUs, command }) =>
     atUs >= player.visits.at(-1)!.us && command.type === 'fault' ? actionText(command, language) : [],

@@ -8,6 +8,7 @@ export const goal = {
     changed: '{{name}}',
     restarted: '{{name}} (restarted)',
     deleted: '{{name}} (deleted)',
+    forced: '{{name}} (deleted by force)',
   },
   manifest: {
     title: 'Manifest',

@@ -10,6 +10,7 @@ export const goal: Translation<typeof english> = {
     changed: '{{name}}',
     restarted: '{{name}} (재시작)',
     deleted: '{{name}} (삭제)',
+    forced: '{{name}} (강제 삭제)',
   },
   manifest: {
     title: '매니페스트',
