@@ -168,6 +168,10 @@ test("the users' strip has the color of the version that answered, and counts th
   const failed = store.tallies.between(read(WEB).range.fromUs, Infinity).reduce((sum, one) => sum + one.failed, 0);
   expect(textsOf(draw(WEB))).toContain(`${failed} failed`);
   expect(textsOf(draw(WEB))).toContain(`Users since ${clockText(read(WEB).range.fromUs)}`);
+  // It would answer a question about a lost pod's waits.
+  const usersIn = (shown: string[]) => readHistory({ ...snapshotOf(store), subjects: [WEB], shown })!.users;
+  expect(usersIn(['deployment/web'])).toBeDefined();
+  expect(usersIn(['deployment/web', 'history/unnoticed'])).toBeUndefined();
 });
 
 test('many deleted pods share one row, which opens', async () => {

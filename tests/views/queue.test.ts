@@ -45,6 +45,11 @@ test('a probe times out once the queue is longer than its timeout, and then gets
   for (let second = 0; second < 20 && firstLane().probe!.last!.passed; second++) await wait(1);
   expect(await isBehindTimeout()).toBe(true);
   expect(await said()).toContain('Timed out: 1 of 3');
+  // A question that offers the probe as an answer.
+  store.highlight.setState({ shown: ['queue/probe'] });
+  expect(await said()).not.toContain('Timed out');
+  expect(JSON.stringify(await probes())).not.toContain('"bad');
+  store.highlight.setState({ shown: [] });
   // A request takes 25 ms of CPU, and the limit is half a CPU.
   expect(firstLane().load!.waitUs).toBe(firstLane().load!.waiting * 50_000);
   await wait(15);

@@ -249,6 +249,8 @@ export function readHistory(snapshot: Snapshot, isWhole = false): History | unde
   const service = stream?.service ?? services[0];
   const [revisions, replicaSets] = [revisionsOf(lifelines), replicaSetsOf(snapshot, key)];
   const offersCharts = snapshot.shown?.includes('history/counts') === true;
+  // Their failures would answer a question about the charts, or about a lost pod's waits.
+  const hidesUsers = offersCharts || snapshot.shown?.includes('history/unnoticed');
   const bound = (side: 'most' | 'least'): Sample[] => series((object) => boundsOf(object)[side]);
   return {
     ...parts,
@@ -259,7 +261,7 @@ export function readHistory(snapshot: Snapshot, isWhole = false): History | unde
     lifelines: largeCluster.exists ? undefined : lifelines,
     load: service === undefined ? undefined : { service, stream, rates },
     // In a step, another workload's users would seem to be this one's.
-    users: offersCharts || (service === undefined && snapshot.shown?.length) ? undefined : usersOf(snapshot, range),
+    users: hidesUsers || (service === undefined && snapshot.shown?.length) ? undefined : usersOf(snapshot, range),
     revisions,
     replicaSets,
     versions: versions.length > 0 ? [...lifelines.map(({ version }) => version), ...replicaSets.map(versionOfSet)] : [],

@@ -22,8 +22,8 @@ function drawProbe(sheet: Sheet, probe: QueuedProbe, box: Rect, track: Rect, isL
   const description = t('probe.help', { request: handlerText(probe.spec) });
   const withQueue = { ...track, x: box.x - 2, width: track.x + track.width - box.x + 2 };
   sheet.thing({ ...withQueue, name: t(`type.${probe.type}`), description, part: 'queue/probe' }, () => {
-    const tone = isLate ? 'bad' : 'ok';
-    sheet.shape('pill', box, { fill: `${tone}-soft`, stroke: tone });
+    const tone = probe.isChoice ? 'ink' : isLate ? 'bad' : 'ok';
+    sheet.shape('pill', box, { fill: tone === 'ink' ? 'card' : `${tone}-soft`, stroke: tone });
     sheet.icon(HeartPulse, { x: box.x + 6, y: middle - 7 }, 14, tone);
     sheet.text(t('probe.name'), { x: box.x + 23, y: middle - 8, ...LABEL, paint: tone });
   });

@@ -23,6 +23,8 @@ export interface QueuedProbe {
   readonly last: ProbeReading | undefined;
   /** Whether it got the container killed, and has had no result for the next one. */
   readonly hasKilled: boolean;
+  /** A question offers it as an answer, which its results would give away. */
+  readonly isChoice: boolean;
 }
 
 /** One pod, with the requests that wait in it. */
@@ -63,6 +65,7 @@ function probeOf(
     joinsQueue: Boolean(spec.httpGet ?? spec.grpc),
     last: run && !run.exit && latest && latest.atUs >= run.startedAtUs ? result : undefined,
     hasKilled: type === 'liveness' && result?.passed === false && result.inARow >= threshold,
+    isChoice: shown?.includes('queue/probe') === true,
   };
 }
 

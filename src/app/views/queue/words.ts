@@ -14,6 +14,7 @@ export function verdictOf({ probe }: Lane): ProbeVerdict {
   const { last, threshold, timeoutUs, hasKilled } = probe;
   if (hasKilled) return { text: t('probe.killed', { count: threshold }), paint: 'bad' };
   if (!last) return { text: t('probe.notYet'), paint: 'ink-soft' };
+  if (probe.isChoice) return { text: t('probe.probing'), paint: 'ink-soft' };
   if (last.passed) return { text: t('probe.passed', { time: formatSpan(Math.max(1_000, last.tookUs)) }), paint: 'ok' };
   const values = { failures: Math.min(threshold, last.inARow), threshold };
   return { text: t(last.tookUs >= timeoutUs ? 'probe.timedOut' : 'probe.failed', values), paint: 'bad' };

@@ -99,11 +99,7 @@ test("a challenge accepts a real fix that isn't its solution, but not a fake one
   await pressInLesson('Next');
   await says('Why did the requests fail?');
   await find('tab', 'Network');
-  await pressInLesson('Show what was wrong');
-  expect(store().world.object('services/default/shop')!.object['spec'].selector).toEqual({ app: 'store' });
-  expect(store().world.object('pods/default/extra')).toBeUndefined();
-  await pressInLesson('Show the repaired cluster');
-  expect(store().world.object('services/default/shop')!.object['spec'].selector).toEqual({ app: 'shop' });
+  expect(lesson()).not.toHaveTextContent('Show what was wrong');
 
   const { choices } = loadedLesson('lost-label')!.steps[store().lesson.getState().step]!;
   const [right, wrong] = [true, false].map((is) => choices!.findIndex(({ correct = false }) => correct === is));
@@ -114,6 +110,11 @@ test("a challenge accepts a real fix that isn't its solution, but not a fake one
   await answer(lesson(), wrong!);
   await lessonShows('Try another answer.');
   expect(within(lesson()).queryByRole('img', { name: 'Correct' })).toBeNull();
+  await pressInLesson('Show what was wrong');
+  expect(store().world.object('services/default/shop')!.object['spec'].selector).toEqual({ app: 'store' });
+  expect(store().world.object('pods/default/extra')).toBeUndefined();
+  await pressInLesson('Show the repaired cluster');
+  expect(store().world.object('services/default/shop')!.object['spec'].selector).toEqual({ app: 'shop' });
   await answer(lesson(), right!);
   await find('img', 'Correct', lesson());
 

@@ -14,6 +14,7 @@ export const queueView = {
     help: 'The kubelet sends {{request}}, which joins the queue here.',
     none: 'No probe',
     notYet: 'Not probing',
+    probing: 'Probing',
     passed: 'Answered in {{time}}',
     timedOut: 'Timed out: {{failures}} of {{threshold}}',
     failed: 'Failed: {{failures}} of {{threshold}}',

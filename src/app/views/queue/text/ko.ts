@@ -14,6 +14,7 @@ export const queueView = {
     help: 'kubelet이 보내는 {{request}} 요청은 대기열의 이 위치에 들어갑니다.',
     none: '프로브 없음',
     notYet: '검사 대기',
+    probing: '검사 중',
     passed: '{{time}} 만에 응답',
     timedOut: '시간 초과 {{failures}}/{{threshold}}회',
     failed: '실패 {{failures}}/{{threshold}}회',

@@ -14,8 +14,11 @@ function brokenUs({ visits }: Player): number {
 
 /** After a challenge is solved, switches the stage between the cluster as it was broken and as it is now. */
 export function brokenClusterAction(player: Player, language: Language): Action | undefined {
-  const { lesson } = player;
-  if (!lesson.isChallenge || player.isBehind || player.state.getState().at <= finalTaskOf(lesson)) return undefined;
+  const { lesson, step } = player;
+  const { at, answers } = player.state.getState();
+  if (!lesson.isChallenge || player.isBehind || at <= finalTaskOf(lesson)) return undefined;
+  // The broken cluster would answer the question about the cause.
+  if (step!.choices && !(step!.id in answers)) return undefined;
   const t = translate('lesson', language);
   return isPast(store().playback.getState())
     ? { label: t('showRepaired'), run: () => store().toPresent() }
