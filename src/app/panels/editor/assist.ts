@@ -18,13 +18,15 @@ type Schema = Extract<Answer, { about: 'schema' }>;
 const askSchema = ({ apiVersion, kind }: FieldPlace, path: readonly string[]): Promise<Schema> =>
   store().session.ask({ about: 'schema', apiVersion, kind, path });
 
-/** Indentation, completion for fields, values and types, and documentation on hover. The schemas come from the worker. */
-export const assist: Extension = [
+/** Indentation, and completion for fields, values and types. The schemas come from the worker. */
+export const completion: Extension = [
   autocompletion({ override: [complete], activateOnTyping: true, icons: false }),
-  hoverTooltip(explain, { hoverTime: 400 }),
   tooltips({ position: 'fixed' }),
   indentation,
 ];
+
+/** Adds documentation on hover. */
+export const assist: Extension = [completion, hoverTooltip(explain, { hoverTime: 400 })];
 
 /** How many characters around the cursor are read. This is limited because it happens on every keystroke. */
 const REACH = 100_000;

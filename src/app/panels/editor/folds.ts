@@ -1,6 +1,6 @@
-import { codeFolding, foldedRanges, foldEffect, unfoldCode, unfoldEffect } from '@codemirror/language';
+import { codeFolding, foldedRanges, foldEffect, foldState, unfoldCode, unfoldEffect } from '@codemirror/language';
 import { EditorState, Prec, Transaction, type Extension } from '@codemirror/state';
-import { keymap } from '@codemirror/view';
+import { Decoration, EditorView, keymap, WidgetType } from '@codemirror/view';
 import { blocksOwnedAbove, type Fold, movesAfter } from './folded-blocks.ts';
 
 function foldsIn(state: EditorState): Fold[] {
@@ -9,7 +9,7 @@ function foldsIn(state: EditorState): Fold[] {
   return folds;
 }
 
-/** Behind a fold's label, typing would change a hidden line. The cursor goes to the end of the visible text instead. */
+/** Behind a fold, typing would change a hidden line. The cursor goes to the end of the visible text instead. */
 const cursorInSight = EditorState.transactionFilter.of((change) => {
   const { selection, startState, docChanged } = change;
   if (docChanged || !selection) return change;
@@ -37,19 +37,43 @@ const foldsKeepMeaning = EditorState.transactionFilter.of((edit) => {
   return [edit, { changes, effects, sequential: true }];
 });
 
+/** A button that stands in for hidden lines, indented like the first of them. */
+class FoldRow extends WidgetType {
+  private readonly text: string;
+
+  constructor(text: string) {
+    super();
+    this.text = text;
+  }
+
+  override eq({ text }: FoldRow): boolean {
+    return text === this.text;
+  }
+
+  toDOM(view: EditorView): HTMLElement {
+    const row = Object.assign(document.createElement('button'), { className: 'editor__fold', textContent: this.text });
+    row.onclick = () => {
+      const fold = foldsIn(view.state).find(({ to }) => to === view.posAtDOM(row))!;
+      view.dispatch({ effects: unfoldEffect.of(fold), selection: { anchor: fold.from + 1 } });
+      view.focus();
+    };
+    return row;
+  }
+}
+
 /**
- * Folds ranges of each text that a `YamlEditor` is given. A range starts at the end of a visible line. A click, a
+ * Folds ranges of each text that a `YamlEditor` is given. A range starts at the end of a visible line. Its row, a
  * search or the right arrow key unfolds it.
  */
 export const foldRanges = (rangesOf: (text: string) => Fold[], labelOf: (lines: number) => string): Extension => [
-  codeFolding({
-    preparePlaceholder: ({ doc }, { from, to }) => doc.lineAt(to).number - doc.lineAt(from).number,
-    placeholderDOM: (_view, onclick, lines: number) =>
-      Object.assign(document.createElement('span'), {
-        className: 'editor__fold',
-        textContent: labelOf(lines),
-        onclick,
-      }),
+  codeFolding({ placeholderDOM: () => document.createElement('span') }),
+  EditorView.decorations.compute([foldState], (state) => {
+    const rows = foldsIn(state).map(({ from, to }) => {
+      const hidden = state.sliceDoc(from, to).split('\n').slice(1);
+      const widget = new FoldRow(/^ */.exec(hidden[0] ?? '')![0] + labelOf(hidden.length));
+      return Decoration.widget({ widget, block: true, side: 2 }).range(to);
+    });
+    return Decoration.set(rows, true);
   }),
   cursorInSight,
   indentsVisible,

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { lessonAt, lessonPaths } from '../../../../tests/harness/lessons.ts';
 import '../../../session/preload.ts';
 import { LessonCluster } from '../logic/lesson-cluster.ts';
 import { merged } from '../logic/manifest/differences.ts';
@@ -16,6 +17,7 @@ import { wrongSelector } from '../logic/wrong-selector.ts';
 import { solutionLines } from '../page/goal/solution-lines.ts';
 import { readLesson } from '../logic/read.ts';
 import { foldedRanges } from '../page/goal/folded-lines.ts';
+import { fieldHelp } from '../text/en/field-help.ts';
 
 const lessonWith = (fields: string, front = '') =>
   readLesson(
@@ -137,9 +139,27 @@ test('everything is folded but the named fields, the changed lines and their par
   );
 });
 
+const linesOf = (count: number, line: string): string => `\n${line}`.repeat(count);
+
 test("a final newline isn't folded as if it were a field", () => {
-  const text = 'kind: NetworkPolicy\nspec:\n  ingress:\n';
+  const text = `kind: NetworkPolicy\nspec:\n  ingress:${linesOf(20, '  - from: []')}\n  a: b\n  c: d\n`;
   expect(foldedRanges(text, ['ingress'], text)).toEqual([]);
+});
+
+test.each([
+  [9, 10, 0],
+  [10, 10, 1],
+  [20, 2, 0],
+  [20, 3, 1],
+])('%i lines to show and %i others get %i folds', (shown, others, folds) => {
+  const text = `kind: A${linesOf(shown, 'a: 1')}${linesOf(others, 'b: 1')}`;
+  expect(foldedRanges(text, ['a'], text)).toHaveLength(folds);
+});
+
+test('every field that a built-in goal names has help in plain words', () => {
+  const named = lessonPaths.map(lessonAt).flatMap(({ steps }) => steps.flatMap((step) => step.manifest?.fields ?? []));
+  const explained = Object.keys(fieldHelp.fields).map((key) => key.split('/').at(-1));
+  expect(named.filter((field) => !explained.includes(field.split('.').at(-1)))).toEqual([]);
 });
 
 test("adding a manifest keeps a lesson's revision, so hand-ins stay valid", () => {

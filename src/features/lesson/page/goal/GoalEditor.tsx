@@ -5,7 +5,7 @@ import type { Action } from '../../../../app/guide/document/model.ts';
 import { translate, useTexts } from '../../../../app/i18n/index.ts';
 import { foldRanges } from '../../../../app/panels/editor/folds.ts';
 import { lineWrapping } from '../../../../app/panels/editor/line-wrapping.ts';
-import { assist, placeIn } from '../../../../app/panels/editor/assist.ts';
+import { completion } from '../../../../app/panels/editor/assist.ts';
 import { indentedPaste } from '../../../../app/panels/editor/indentation.ts';
 import type { FieldPlace } from '../../../../app/panels/editor/place.ts';
 import { useManifest } from '../../../../app/panels/editor/useManifest.ts';
@@ -16,7 +16,7 @@ import { editedLines } from '../../logic/manifest/edited-lines.ts';
 import type { GoalManifest } from '../../logic/schema.ts';
 import type { Player } from '../player/player.ts';
 import { Examples } from './Examples.tsx';
-import { FieldHelp } from './FieldHelp.tsx';
+import { FieldHelp, reportPlace } from './FieldHelp.tsx';
 import { foldedRanges } from './folded-lines.ts';
 import { lineNote } from './line-note.ts';
 import { Refusal } from './Refusal.tsx';
@@ -61,7 +61,7 @@ function extensionsOf(
   onPlace: (place: FieldPlace | undefined) => void,
 ): Extension {
   return [
-    assist,
+    completion,
     indentedPaste,
     lineNote,
     lineWrapping,
@@ -76,11 +76,7 @@ function extensionsOf(
         edited.flatMap((isEdited, at) => (isEdited ? changedLine.range(doc.line(at + 1).from) : [])),
       );
     }),
-    EditorView.updateListener.of(({ state, selectionSet, docChanged }) => {
-      if (selectionSet) onPlace(placeIn(state, state.doc.lineAt(state.selection.main.head).to));
-      // A rewind can remove the field.
-      else if (docChanged) onPlace(undefined);
-    }),
+    reportPlace(onPlace),
   ];
 }
 
@@ -93,11 +89,19 @@ function useRefusal(player: Player, hasFailed: boolean, isPending: boolean): voi
   }, [player, hasFailed, isPending]);
 }
 
-/** A goal's manifest in the guide. It gives the player the action for the guide's Apply button. */
+/** Gives the player the action for the guide's Apply button. */
+function useApplyButton(player: Player, isPending: boolean, apply: () => void): void {
+  const onApply = useEffectEvent(apply);
+  useEffect(() => {
+    player.state.setState({ apply: isPending ? () => onApply() : undefined });
+    return () => player.state.setState({ apply: undefined });
+  }, [player, isPending]);
+}
+
+/** A goal's manifest in the guide. */
 export function GoalEditor({ player, manifest, hint, showsSolution }: GoalEditorProps) {
   const { t } = useTexts('goal');
-  const id = JSON.stringify([player.lesson.session.seed, player.step!.id]);
-  const { draft, text, base, conflicts, drift, isPending } = useGoalDraft(manifest, id);
+  const { draft, text, base, conflicts, drift, isPending } = useGoalDraft(player, manifest);
   const kubectl = useManifest(text);
   const { run, outcome } = kubectl;
   const [place, setPlace] = useState<FieldPlace>();
@@ -105,11 +109,7 @@ export function GoalEditor({ player, manifest, hint, showsSolution }: GoalEditor
   const [isReported, setReported] = useState(false);
   const box = useRef<HTMLDivElement>(null);
   const apply = (): void => void draft.apply(run).then(() => setReported(true));
-  const onApply = useEffectEvent(apply);
-  useEffect(() => {
-    player.state.setState({ apply: isPending ? () => onApply() : undefined });
-    return () => player.state.setState({ apply: undefined });
-  }, [player, isPending]);
+  useApplyButton(player, isPending, apply);
   useEffect(() => setReported(false), [place]);
   const { underlined, refusal } = useFeedback(box, { text, base }, kubectl);
   const solution = useSolution(player, showsSolution);
@@ -117,7 +117,9 @@ export function GoalEditor({ player, manifest, hint, showsSolution }: GoalEditor
   const undo = !isPending && player.visits.at(-1)!.acted ? 'rewind' : 'reset';
   const reset = async (): Promise<void> => {
     kubectl.forget();
-    await draft.reset(undo === 'rewind' ? player.rewindTo(player.visits.length - 1) : undefined);
+    // Outside the editor, Ctrl+Z would undo a command instead of bringing the text back.
+    if (!matchMedia('(pointer: coarse)').matches) EditorView.findFromDOM(box.current!)?.focus();
+    await (undo === 'rewind' ? player.rewindTo(player.visits.length - 1) : draft.reset());
   };
   const edit = (next: string): void => {
     // The editor also reports the text that it was given.

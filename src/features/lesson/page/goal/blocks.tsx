@@ -9,6 +9,7 @@ import type { Player } from '../player/player.ts';
 import { checklistBlock } from '../task-tests/Checklist.tsx';
 import { BusyTerminal } from './BusyTerminal.tsx';
 import { Changes } from './Changes.tsx';
+import { Examples } from './Examples.tsx';
 import { roundBlocks } from './Round.tsx';
 import { wrongSelector } from '../../logic/wrong-selector.ts';
 import './goal.css';
@@ -33,6 +34,8 @@ export function manifestBlock(player: Player, hint: Action | undefined, showsSol
   );
   return { kind: 'figure', content };
 }
+
+export const examplesBlock = (player: Player): Block => ({ kind: 'figure', content: <Examples player={player} /> });
 
 export const busyBlock = (): Block => ({ kind: 'figure', content: <BusyTerminal /> });
 

@@ -5,6 +5,10 @@ import { editedLines } from '../../logic/manifest/edited-lines.ts';
 
 /** Finding each line's field takes quadratic time, so a longer text isn't folded. */
 const MAX_LINES = 400;
+/** About this many lines fit the editor on a laptop. */
+const SHORT_LINES = 20;
+/** A fold takes a row itself. */
+const MIN_HIDDEN = 3;
 
 interface Line extends Range {
   readonly text: string;
@@ -22,10 +26,11 @@ function linesOf(text: string): Line[] {
 
 /**
  * The ranges of a manifest to fold. What stays is `kind`, the named fields, the lines that `original` doesn't have,
- * an empty last line, and the lines that contain any of these. With several objects, their names stay too.
+ * an empty last line, and the lines that contain any of these. With several objects, their names stay too. A short
+ * `original` isn't folded.
  */
 export function foldedRanges(text: string, fields: readonly string[] | undefined, original: string): Range[] {
-  if (!fields || text.split('\n').length > MAX_LINES) return [];
+  if (!fields || original.split('\n').length <= SHORT_LINES || text.split('\n').length > MAX_LINES) return [];
   const lines = linesOf(text);
   const edited = editedLines(text, original);
   const hasSeveral = /^---/m.test(text);
@@ -45,7 +50,7 @@ export function foldedRanges(text: string, fields: readonly string[] | undefined
   }
   return lines.flatMap((line, at) => {
     if (!isShown[at] || isShown[at + 1] !== false) return [];
-    const next = isShown.indexOf(true, at + 1);
-    return { from: line.to, to: next < 0 ? text.length : lines[next - 1]!.to };
+    const last = [...isShown, true].indexOf(true, at + 1) - 1;
+    return last - at < MIN_HIDDEN ? [] : { from: line.to, to: lines[last]!.to };
   });
 }

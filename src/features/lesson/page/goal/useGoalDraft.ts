@@ -5,7 +5,7 @@ import { HOME } from '../../../../app/state/commands/home.ts';
 import { keepEdit, unsavedEdit } from '../../../../app/panels/terminal/unsaved-edits.ts';
 import { isPast, store } from '../../../../app/state/index.ts';
 import { Interrupted } from '../../../../app/state/session/index.ts';
-import { when } from '../../../../app/state/time/waiting.ts';
+import { isLoaded, when, whenLoaded } from '../../../../app/state/time/waiting.ts';
 import type { CommandResult, SimulationCommand } from '../../../../protocol/index.ts';
 import {
   applied,
@@ -20,6 +20,7 @@ import {
   type Draft,
 } from '../../logic/manifest/draft.ts';
 import type { GoalManifest } from '../../logic/schema.ts';
+import type { Player } from '../player/player.ts';
 import { hasMistake } from './useMistake.ts';
 
 /** How often the text follows its source, in real time. */
@@ -46,58 +47,80 @@ function clockMoved(): Promise<void> {
   return when(store(), (playback) => playback.nowUs !== nowUs);
 }
 
-/** The text in a goal's editor. Edits that aren't applied survive Back and a reload. */
+/** The text in a goal's editor. Edits that aren't applied survive Back and a reload, and all survive a rewind. */
 class GoalDraft {
   readonly state;
   /** The source when the editor opened. */
   original = '';
+  isOpen = true;
+  private readonly player: Player;
   private readonly manifest: GoalManifest;
+  /** Identifies the goal in storage. */
   private readonly id: string;
   private isApplying = false;
-  private edits = 0;
+  /** The text as the learner last left it, without what it has taken over from the source since. */
+  private typed: string | undefined;
+  /** The branch of the timeline that `base` is from. */
+  private branch: number | undefined;
   /** Without a stored text of its own, it must not remove one from another tab or from a backup. */
   private isKept: boolean;
 
-  constructor(manifest: GoalManifest, id: string) {
+  constructor(player: Player, manifest: GoalManifest) {
+    this.player = player;
     this.manifest = manifest;
-    this.id = id;
-    const draft = keptDraft(id);
+    this.id = JSON.stringify([player.lesson.session.seed, player.step!.id]);
+    const draft = keptDraft(this.id);
     this.original = draft.base;
-    this.isKept = unsavedEdit(id) !== undefined;
+    if (draft.text !== draft.base) this.typed = draft.text;
+    this.isKept = unsavedEdit(this.id) !== undefined;
     this.state = createStore<DraftState>()(() => ({ ...draft, isPending: false, drift: [] }));
   }
 
   edit(text: string): void {
-    if (text !== this.state.getState().text) this.edits++;
+    if (text !== this.state.getState().text) this.typed = text;
     this.show({ ...this.state.getState(), text });
   }
 
-  /** Discards the learner's edits once the cluster is `rewound`, unless they have typed again meanwhile. */
-  async reset(rewound?: Promise<void>): Promise<void> {
-    const { edits } = this;
-    await rewound;
+  /** Discards the edits that aren't applied, unless the learner types again before the source arrives. */
+  async reset(): Promise<void> {
+    const { typed } = this;
+    await whenLoaded(store());
     const source = await this.source();
-    if (source !== undefined && edits === this.edits) this.show(freshDraft(source));
-    // A rewind stops 1 µs before the step, when an object that the step waited for may not exist yet.
-    if (rewound) await clockMoved().then(() => this.follow());
+    if (source === undefined || typed !== this.typed) return;
+    this.typed &&= source;
+    this.show(freshDraft(source));
   }
 
   async follow(): Promise<void> {
     const source = await this.source();
-    if (source === undefined || this.isApplying) return;
+    const visit = this.player.visits.at(-1);
+    if (source === undefined || !visit || this.isApplying) return;
+    const { branch, nowUs } = store().playback.getState();
+    // What was applied before the editor opened may have been typed in it.
+    if (this.original === '' && visit.acted) this.typed ??= source;
     this.original ||= source;
-    this.show(following(this.state.getState(), source));
+    const isRewound = !visit.acted && branch !== this.branch;
+    // A rewind stops 1 µs before the step, when an object that the step waited for may not exist yet.
+    if (nowUs > visit.us) this.branch = branch;
+    const kept = { base: source, text: this.typed ?? source, conflicts: [] };
+    this.show(isRewound ? kept : following(this.state.getState(), source));
   }
 
   /** Does nothing if there is a conflict that the learner hasn't seen. `send` runs the command that has the result. */
   async apply(send: (command: SimulationCommand) => Promise<CommandResult | undefined>): Promise<void> {
-    // A command would be lost with the branch that a rewind is replacing.
-    if (store().playback.getState().progress) return;
     const before = this.state.getState();
+    // A command would be lost with the branch that a rewind is replacing.
+    const waits = !isLoaded(store());
+    if (waits) {
+      await whenLoaded(store());
+      store().clock({ type: 'play' });
+      await clockMoved();
+    }
+    if (!this.isOpen) return;
     store().storyPlayer.over();
     store().toPresent();
     await this.follow();
-    const { text, conflicts, drift } = this.state.getState();
+    const { text, conflicts, drift } = waits ? before : this.state.getState();
     if (this.isApplying || conflicts.length + drift.length > before.conflicts.length + before.drift.length) return;
     // An invalid text hasn't followed the cluster, and kubectl would apply its valid objects.
     if (!isReadable(text)) return void (await send({ type: 'apply', manifest: text, dryRun: 'client' }));
@@ -113,9 +136,10 @@ class GoalDraft {
       if (!result) return;
       // A command's result can arrive before the frame that has its changes.
       await clockMoved();
-      if (this.manifest.file !== undefined) this.show({ base: text, text: this.state.getState().text, conflicts: [] });
-      else if (result.exitCode === 0 && this.state.getState().text === text)
-        this.show(applied(this.manifest, store().world.tables, text));
+      const latest = this.state.getState().text;
+      if (this.manifest.file !== undefined) this.show({ base: text, text: latest, conflicts: [] });
+      else if (result.exitCode === 0)
+        this.show({ ...applied(this.manifest, store().world.tables, text), ...(latest !== text && { text: latest }) });
     } catch (error) {
       if (!(error instanceof Interrupted)) throw error;
     } finally {
@@ -126,7 +150,7 @@ class GoalDraft {
   /** Undefined while the page doesn't have the cluster's present. */
   private async source(): Promise<string | undefined> {
     const { playback, world, session } = store();
-    if (isPast(playback.getState()) || playback.getState().progress) return undefined;
+    if (isPast(playback.getState()) || !isLoaded(store())) return undefined;
     const { file } = this.manifest;
     if (file === undefined) return objectsText(this.manifest, world.tables, this.state.getState().base);
     const answer = await session.ask({ about: 'files' }).catch(() => undefined);
@@ -146,13 +170,17 @@ class GoalDraft {
   }
 }
 
-/** `id` identifies the goal in storage. Neither argument may change. */
-export function useGoalDraft(manifest: GoalManifest, id: string): DraftState & { readonly draft: GoalDraft } {
-  const [draft] = useState(() => new GoalDraft(manifest, id));
+/** The arguments must not change. */
+export function useGoalDraft(player: Player, manifest: GoalManifest): DraftState & { readonly draft: GoalDraft } {
+  const [draft] = useState(() => new GoalDraft(player, manifest));
   useEffect(() => {
+    draft.isOpen = true;
     void draft.follow();
     const timer = setInterval(() => void draft.follow(), FOLLOW_MS);
-    return () => clearInterval(timer);
+    return () => {
+      draft.isOpen = false;
+      clearInterval(timer);
+    };
   }, [draft]);
   return { ...useStore(draft.state), draft };
 }

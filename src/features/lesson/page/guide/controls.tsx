@@ -14,7 +14,7 @@ import { actionBlock } from './action-block.ts';
 import type { Player } from '../player/player.ts';
 import { questionOf, withTargets } from './question.ts';
 import { recordAnswer } from '../review/missed.ts';
-import { hasChecklist, isSolvedByButtons } from '../../logic/goal.ts';
+import { hasChecklist, isGoal, isSolvedByButtons } from '../../logic/goal.ts';
 import { checklists } from '../task-tests/load.ts';
 import { lazyAction } from '../../../../app/ui/lazy.tsx';
 import { WhatHappened } from './WhatHappened.tsx';
@@ -154,7 +154,7 @@ function taskControls(player: Player, step: Step, language: Language): Block[] {
     canRewind && (!editor || feedback?.kind === 'broken') && rewindAction(player, language),
   );
   return compact<Block>(
-    editor,
+    editor ?? (isGoal(player.lesson, at) && !step.countdown && checklists.current()?.examplesBlock(player)),
     { kind: 'figure', content: <Slot name="lessonTask" sinceUs={player.visits.at(-1)!.us} /> },
     ...text.step.hints.slice(0, hints).map((one) => ({ kind: 'hint' as const, text: text.inline(one) })),
     (hints > 0 || feedback?.kind === 'unmet' || feedback?.kind === 'remark') && checklists.current()?.busyBlock(),
