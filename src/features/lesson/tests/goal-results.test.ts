@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { WireChange } from '../../../protocol/index.ts';
 import { applySummary } from '../logic/manifest/apply-summary.ts';
-import { changedFile, changedObjects } from '../logic/manifest/changes.ts';
+import { changedObjects, fileEdits } from '../logic/manifest/changes.ts';
 import { isDecided, measurementsOf, untilSuccess } from '../logic/task-tests/measurement.ts';
 import type { TestResult } from '../logic/task-tests/result.ts';
 
@@ -89,8 +89,6 @@ test("a file's edit is listed unless an object's change shows it", () => {
   const file = (replicas: number, tag: string) =>
     `spec:\n  replicas: ${replicas}\n  containers:\n  - image: nginx:${tag}`;
   const scaled = [changeOf({ replicas: 5 }, { replicas: 2 })!];
-  expect(changedFile('web.yaml', file(5, '1.27'), file(2, '1.28'), scaled)).toEqual([
-    { name: 'web.yaml', change: 'changed', lines: ['- image: nginx:1.27', '+ image: nginx:1.28'] },
-  ]);
-  expect(changedFile('web.yaml', file(5, '1.27'), `${file(2, '1.27')}\n`, scaled)).toEqual([]);
+  expect(fileEdits(file(5, '1.27'), file(2, '1.28'), scaled)).toEqual(['- image: nginx:1.27', '+ image: nginx:1.28']);
+  expect(fileEdits(file(5, '1.27'), `${file(2, '1.27')}\n`, scaled)).toEqual([]);
 });

@@ -52,29 +52,25 @@ const linesOf = (differences: readonly Difference[]): string[] =>
 
 /** The net effect of the user's own writes, without what controllers changed in between. */
 export function changedObjects(changes: readonly (Change | WireChange)[]): ChangedObject[] {
-  const objects = new Map<
-    string,
-    { name: string; before: unknown; after: unknown; existed: boolean; isGone: boolean }
-  >();
+  const objects = new Map<string, { name: string; before: unknown; after: unknown }>();
+  const wereTerminating = new Set<string>();
   for (const change of changes) {
     if (!change.isByUser || change.table !== 'objects' || !('before' in change)) continue;
     const [from, to] = [objectOf(change.before), objectOf(change.after)];
     const { kind, metadata, type } = (to ?? from)!;
     // Helm's record of a release is compressed, and the release's objects show the change.
     if (type === 'helm.sh/release.v1') continue;
-    const untouched = { before: fieldsOf(from), after: fieldsOf(from), existed: from !== undefined };
-    const { before, after, existed } = objects.get(change.key) ?? untouched;
+    if (!objects.has(change.key) && from?.metadata.deletionTimestamp) wereTerminating.add(change.key);
+    const original = from && editable(from);
+    const { before, after } = objects.get(change.key) ?? { before: original, after: original };
     objects.set(change.key, {
       name: `${kind} ${metadata.name}`,
       before,
-      after: merged(fieldsOf(from), fieldsOf(to), after),
-      existed,
-      isGone: !to,
+      after: to && merged(fieldsOf(from), fieldsOf(to), after),
     });
   }
-  return [...objects.values()].flatMap(({ name, before, after, existed, isGone }): ChangedObject | [] => {
-    // It was already terminating.
-    if (existed && !before && isGone) return { name, change: 'forced', lines: [] };
+  return [...objects].flatMap(([key, { name, before, after }]): ChangedObject | [] => {
+    if (!after && wereTerminating.has(key)) return { name, change: 'forced', lines: [] };
     if (!before || !after) return before === after ? [] : { name, change: after ? 'created' : 'deleted', lines: [] };
     // A Binding copies the node's topology labels to the pod.
     const isCopied = ({ path }: Difference): boolean => name.startsWith('Pod ') && path.at(-1)!.startsWith('topology.');
@@ -89,18 +85,12 @@ export function changedObjects(changes: readonly (Change | WireChange)[]): Chang
 }
 
 /** The edits of a file that the changes of `objects` don't show, such as a value that the cluster had already. */
-export function changedFile(
-  name: string,
-  before: string,
-  after: string,
-  objects: readonly ChangedObject[],
-): ChangedObject[] {
+export function fileEdits(before: string, after: string, objects: readonly ChangedObject[]): string[] {
   const bare = (line: string): string => line.replace(/^(.)[\s-]*/, '$1 ').trimEnd();
   const listed = new Set(objects.flatMap(({ lines }) => lines.map(bare)));
   const onlyIn = (sign: string, text: string, other: string): string[] => {
     const isEdited = editedLines(text, other);
     return text.split('\n').flatMap((line, at) => (isEdited[at] && line.trim() ? bare(sign + line) : []));
   };
-  const lines = [...onlyIn('-', before, after), ...onlyIn('+', after, before)].filter((line) => !listed.has(line));
-  return lines.length > 0 ? [{ name, change: 'changed', lines }] : [];
+  return [...onlyIn('-', before, after), ...onlyIn('+', after, before)].filter((line) => !listed.has(line));
 }

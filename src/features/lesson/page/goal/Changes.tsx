@@ -3,15 +3,15 @@ import { useStore } from 'zustand';
 import { useLanguage, useTexts } from '../../../../app/i18n/index.ts';
 import { store } from '../../../../app/state/index.ts';
 import { HOME } from '../../../../app/state/commands/home.ts';
-import { changedFile, changedObjects } from '../../logic/manifest/changes.ts';
+import { changedObjects, fileEdits, type ChangedObject } from '../../logic/manifest/changes.ts';
 import { fileText } from '../../logic/manifest/draft.ts';
 import { actionText } from '../guide/interlude.ts';
 import type { Player } from '../player/player.ts';
 import { SignedLine } from './SignedLine.tsx';
 import { useSolution } from './useSolution.ts';
 
-/** The goal's file at the start of the step and when it was solved. Files have no history, so a replay has the first. */
-function useFile(player: Player): { name: string; before: string; after: string } | undefined {
+/** The edits of the goal's file that `written` doesn't show. Files have no history, so a replay has the original. */
+function useChangedFile(player: Player, written: readonly ChangedObject[]): ChangedObject[] {
   const name = player.step!.manifest?.file;
   const before = useSolution(player, name !== undefined)?.original;
   const [after, setAfter] = useState<string>();
@@ -21,7 +21,8 @@ function useFile(player: Player): { name: string; before: string; after: string 
     // It's rejected if another cluster is starting.
     answer.then(({ files }) => setAfter(fileText(files, `${HOME}/${name}`))).catch(() => undefined);
   }, [name]);
-  return name && before && after ? { name, before, after } : undefined;
+  const lines = before && after ? fileEdits(before, after, written) : [];
+  return name && lines.length > 0 ? [{ name, change: 'changed', lines }] : [];
 }
 
 /** What the learner did to the cluster and to the goal's file during the latest step. */
@@ -30,8 +31,7 @@ export function Changes({ player }: { readonly player: Player }) {
   // The learner can go on changing the cluster.
   useStore(store().playback, ({ revision }) => revision);
   const written = changedObjects(store().world.between(player.visits.at(-1)!.us, Infinity));
-  const file = useFile(player);
-  const objects = [...(file ? changedFile(file.name, file.before, file.after, written) : []), ...written];
+  const objects = [...useChangedFile(player, written), ...written];
   const language = useLanguage();
   const faults = store().session.file.commands.flatMap(({ atUs, command }) =>
     atUs >= player.visits.at(-1)!.us && command.type === 'fault' ? actionText(command, language) : [],

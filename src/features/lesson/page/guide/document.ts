@@ -71,20 +71,17 @@ function revelation(player: Player, index: number, language: Language): Block[] 
   if (!chosen) return [];
   const { correct, question, choice, answer, why, reason } = chosen;
   const solution = { text: t('predictedAnswer', { answer }), bold: true };
-  const explanation = hasVerdictFirst(player.lesson, index)
-    ? compact<Block>(!correct && why && { kind: 'paragraph', text: why }, {
-        kind: 'paragraph',
-        text: [solution, { text: ' ' }, ...reason],
-      })
-    : // `why` is about the learner's choice, and would be misread after the correct one.
-      compact<Block>(!correct && { kind: 'note', text: [...(why ? [...why, { text: ' ' }] : []), solution] });
+  const isAlone = hasVerdictFirst(player.lesson, index);
   return compact<Block>(
     index - predicted > DISTANT && {
       kind: 'paragraph',
       text: [{ text: t('predictedQuestion', { question }), italic: true }],
     },
     { kind: 'verdict', correct, text: correct ? t('predictedRight') : t('predictedWrong', { choice }) },
-    ...explanation,
+    // `why` is about the learner's choice, and would be misread after the correct one.
+    !correct && !isAlone && { kind: 'note', text: [...(why ? [...why, { text: ' ' }] : []), solution] },
+    !correct && isAlone && why && { kind: 'paragraph', text: why },
+    isAlone && { kind: 'paragraph', text: [solution, { text: ' ' }, ...reason] },
   );
 }
 
