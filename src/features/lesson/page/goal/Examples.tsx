@@ -40,7 +40,10 @@ export function Examples({ player, beside }: ExamplesProps) {
       {steps.toReversed()}
     </BesideEditor>
   ) : (
-    <details className="goal-earlier">
+    <details
+      className="goal-earlier"
+      onToggle={({ currentTarget }) => currentTarget.scrollIntoView({ block: 'nearest' })}
+    >
       <summary className="link">{t('manifest.examples')}</summary>
       {steps}
     </details>
