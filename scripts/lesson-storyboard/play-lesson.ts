@@ -36,18 +36,11 @@ async function reach(board: Storyboard, index: number, language: LessonLanguage)
     if ((await visitsOf(page)).length > index) return true;
     if (title === stuck.title) throw new Error(`The lesson can't reach step ${index + 1}.`);
     if (title === solved) {
-      await finishComparison(page);
       await board.capture(`Step ${index}`);
       await page.locator('.guide__next').click();
     } else await pressIfShown(page, skip);
     return false;
   });
-}
-
-/** Waits until a solved goal has played its test, so that the frame has both runs' results. */
-async function finishComparison(page: Page): Promise<void> {
-  for (const busy of ['.checklist__comparing', '.test-results li:not([data-tone])'])
-    await page.locator(busy).first().waitFor({ state: 'detached', timeout: 60_000 });
 }
 
 async function passVerdict(board: Storyboard, index: number, language: LessonLanguage): Promise<void> {

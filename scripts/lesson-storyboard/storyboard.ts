@@ -28,7 +28,8 @@ export class Storyboard {
     // A pointer that stays where a button was would open a tooltip.
     await this.page.mouse.move(0, 0);
     await this.page.waitForTimeout(settleMs);
-    if (settleMs > 0) await this.page.locator('.test-stage__picture[aria-busy=true]').waitFor({ state: 'detached' });
+    if (settleMs > 0)
+      await this.page.locator('.test-run__picture[aria-busy=true]').first().waitFor({ state: 'detached' });
     const label = [name, (await readGuide(this.page)).title].filter(Boolean).join(': ');
     this.log(`${this.add(label, await this.page.screenshot())}  ${label}`);
   }

@@ -80,7 +80,7 @@ class OneTimeResizeObserver {
   }
 }
 
-const FULL_SIZE = '.cluster-view, .drawn-view, .react-flow, .react-flow__renderer, .requests__scroll';
+const FULL_SIZE = '.cluster-view, .test-stage, .drawn-view, .react-flow, .react-flow__renderer, .requests__scroll';
 
 /** The stage, the graphs and virtual lists fill the window, graph nodes have their inline size, and everything else has none. */
 function replaceLayout(size: Size, moves: boolean): void {

@@ -46,8 +46,15 @@ export interface HighlightState {
   readonly isAsking?: boolean;
   /** A goal is solved, so the stage shows the result and not the alternatives. */
   readonly isSolved?: boolean;
-  /** The time that a recording covers. Charts show it instead of the latest events. */
-  readonly period?: { readonly fromUs: number; readonly toUs: number };
+  /** The time that a recording covers. Charts show it instead of the latest events, and count from its start. */
+  readonly period?: Period;
+}
+
+export interface Period {
+  readonly fromUs: number;
+  readonly toUs: number;
+  /** Another recording is drawn beside it, so a view keeps to what both have room for. */
+  readonly isCompared?: boolean;
 }
 
 /** What the stage highlights apart from the selection. */

@@ -4,11 +4,10 @@ import type { Topology } from '../../../protocol/index.ts';
 import { useLanguage } from '../../i18n/index.ts';
 import { redrawMs } from '../../kit/look/crowd.ts';
 import { type PlaybackState, type Store, useAppStore, viewUs } from '../../state/index.ts';
-import { isFromEarlierStep } from '../../state/navigation/highlight.ts';
+import { isFromEarlierStep, type Period } from '../../state/navigation/highlight.ts';
 import { keysNamed } from '../../state/navigation/stage-view.ts';
 import { useThrottled } from '../../ui/index.ts';
 import { lastChanged } from './last-changed.ts';
-import type { TimeRange } from './time-range.ts';
 
 /** The cluster at the time being viewed. The records of marks, messages and tallies may go on past `atUs`. */
 export interface Snapshot extends Pick<Store, 'world' | 'marks' | 'messages' | 'tallies' | 'largeCluster'> {
@@ -22,7 +21,7 @@ export interface Snapshot extends Pick<Store, 'world' | 'marks' | 'messages' | '
   /** The keys of the objects that the user last changed. A view that picks its own subject prefers these. */
   readonly changed: readonly string[];
   /** The time that charts are asked to cover, or to start at. */
-  readonly period?: TimeRange | undefined;
+  readonly period?: Period | undefined;
   /** The names in the step's `show`. A view stresses the details among them, such as `zone`. Empty in free play. */
   readonly shown?: readonly string[];
   /** Those of `subjects` that are only there because a question offers them as answers. */

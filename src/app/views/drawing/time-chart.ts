@@ -157,9 +157,9 @@ export class TimeChart {
 
   /** Draws the times in the top `AXIS_HEIGHT` of a lane, with grid lines through the rest. */
   axis({ y, height }: Lane, now: string): void {
-    const { fromUs, toUs, quietUs = toUs } = this.range;
+    const { fromUs, toUs, quietUs = toUs, originUs = 0 } = this.range;
     const grid = { y: y + AXIS_HEIGHT - 3, height: height - AXIS_HEIGHT + 3 };
-    const text = `${now} ${clockText(this.nowUs)}`;
+    const text = `${now} ${clockText(Math.max(0, this.nowUs - originUs))}`;
     const half = this.sheet.widthOf(text, { size: 12, bold: true }) / 2;
     const x = Math.min(this.x(this.nowUs), this.sheet.room.width - half - 1);
     this.label(text, { x, y, align: 'center', bold: true });
@@ -170,9 +170,13 @@ export class TimeChart {
     const leastUs = (TICK_PITCH * (quietUs - fromUs)) / (this.x(quietUs) - this.left);
     const hoursUs = Math.ceil(leastUs / 3_600e6) * 3_600e6;
     const stepUs = TICK_SECONDS.map((seconds) => seconds * SECOND_US).find((us) => us >= leastUs) ?? hoursUs;
-    for (let us = Math.ceil(fromUs / stepUs) * stepUs; us <= quietUs; us += stepUs) {
+    for (
+      let us = originUs + Math.max(0, Math.ceil((fromUs - originUs) / stepUs)) * stepUs;
+      us <= quietUs;
+      us += stepUs
+    ) {
       this.upright(us, grid, { stroke: 'edge', strokeWidth: 1, opacity: 0.6 });
-      this.label(clockText(us), { x: this.x(us), y, align: 'center', paint: 'ink-soft' });
+      this.label(clockText(us - originUs), { x: this.x(us), y, align: 'center', paint: 'ink-soft' });
     }
   }
 

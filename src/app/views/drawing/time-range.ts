@@ -6,6 +6,8 @@ export interface TimeRange {
   readonly toUs: number;
   /** Nothing changed after this time, so the rest of the range is compressed into a narrow strip. */
   readonly quietUs?: number;
+  /** The labels count from this time, and not from the cluster's start. */
+  readonly originUs?: number;
 }
 
 /** Something that happened. It belongs to the same episode as the event before it, if that is within its reach. */
@@ -50,5 +52,5 @@ export function rangeAround(moments: readonly Moment[], options: RangeOptions): 
 /** The range that shows a whole period, and a little of what came before it. */
 export function rangeOver({ fromUs, toUs }: TimeRange): TimeRange {
   const spanUs = Math.max(toUs - fromUs, 4 * SECOND_US);
-  return { fromUs: Math.max(0, fromUs - LEAD * spanUs), toUs: fromUs + spanUs / 0.98 };
+  return { fromUs: Math.max(0, fromUs - LEAD * spanUs), toUs: fromUs + spanUs / 0.98, originUs: fromUs };
 }

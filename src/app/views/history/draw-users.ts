@@ -61,11 +61,12 @@ function drawBars(chart: TimeChart, users: Users, { y, height }: Lane, kind: 'ti
 export function drawUsers(chart: TimeChart, users: Users, y: number, kind: 'tint' | 'workload'): void {
   const { sheet } = chart;
   const [t, tStage] = [translate('history'), translate('stage')];
-  const [, failed] = sumOf(users.tallies);
+  const { fromUs, originUs = 0 } = chart.range;
+  const [, failed] = sumOf(users.tallies.filter(({ atUs }) => atUs > originUs));
   const outcome = failed > 0 ? t('load.failed', { number: formatNumber(failed) }) : t('load.noneFailed');
   const name = tStage('users');
   // The guide counts from an action, so this total says where it starts.
-  const time = clockText(Math.max(0, chart.range.fromUs));
+  const time = clockText(Math.max(0, fromUs - originUs));
   const period = t('load.usersSince', { time });
   const description = tStage('traffic.description', { count: users.rate, failed: users.failedLastMinute });
   const box = { x: 0, y, width: chart.right, height: USERS_HEIGHT };

@@ -79,6 +79,8 @@ export interface History {
   readonly namesImage: boolean;
   /** Whether a question offers the charts as answers, so that they matter more than the pods. */
   readonly offersCharts: boolean;
+  /** Whether another run is drawn beside it. */
+  readonly isCompared: boolean;
   readonly replicaSets: readonly ObjectRecord[];
   /** The versions in the picture, which each get a color. A CronJob's runs aren't versions. */
   readonly versions: readonly string[];
@@ -266,6 +268,7 @@ export function readHistory(snapshot: Snapshot, isWhole = false): History | unde
     replicaSets,
     versions: versions.length > 0 ? [...lifelines.map(({ version }) => version), ...replicaSets.map(versionOfSet)] : [],
     offersCharts,
+    isCompared: snapshot.period?.isCompared === true,
     namesImage: snapshot.shown?.includes('image') === true,
     bounds:
       revisions.size > 1 && workload.object['spec'].strategy?.rollingUpdate

@@ -131,7 +131,9 @@ function drawLanes(
   const rows = rowsOf(facts.listed, count);
   const hasPods = count > 0 || facts.listed.length === 0;
   const { main, extra, load } = chartsOf(chart, facts);
-  const hidden = [...main, ...load, ...extra].slice(detail.charts);
+  // Two runs of an HPA differ in the pods that the same load gets.
+  const byImportance = facts.isCompared && facts.autoscaler ? [...load, ...main] : [...main, ...load];
+  const hidden = [...byImportance, ...extra].slice(detail.charts);
   const plans = [...load, ...main, ...extra].filter((plan) => !hidden.includes(plan));
   const windowRow = facts.autoscaler?.windows.some((window) => window.toUs > facts.range.fromUs) ? TITLE : 0;
   const titleRow = isNarrow ? TITLE : 0;
@@ -164,7 +166,7 @@ function drawLanes(
   }
   if (hasPods) drawPods(chart, world, facts, rows, { y: y + TITLE, height: rows.length * pitch });
   else sheet.omit('pods', rowsOf(facts.listed).length);
-  sheet.omit('details', hidden.length);
+  if (!facts.isCompared) sheet.omit('details', hidden.length);
   if (facts.users) drawUsers(chart, facts.users, bottom, areaKind(facts));
   chart.cursor(whole);
   const missing = facts.autoscaler?.calculations.length === 0 && missingRequest(facts.autoscaler);
@@ -197,6 +199,8 @@ export function historyFigure(
     const fewest = Number(needsChart);
     // Bars lose their text only if that brings many pods into sight.
     const thin = most > 6 ? [level(2, THIN_ROW), level(fewest, THIN_ROW)] : [];
+    // Both runs get the same chart, however many pods each has.
+    if (facts.isCompared) return [level(1, TEXT_ROW), level(1, THIN_ROW), level(1, THIN_ROW, 0)];
     return [
       ...[3, 2, 1].map((charts) => level(charts, TEXT_ROW, facts.offersCharts ? 0 : most)),
       ...(needsChart ? [...thin, level(1, TEXT_ROW, 0)] : [level(0, TEXT_ROW), ...thin]),

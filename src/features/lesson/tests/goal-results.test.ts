@@ -2,8 +2,10 @@ import { expect, test } from 'vitest';
 import type { WireChange } from '../../../protocol/index.ts';
 import { applySummary } from '../logic/manifest/apply-summary.ts';
 import { changedObjects, fileEdits } from '../logic/manifest/changes.ts';
-import { isDecided, measurementsOf, untilSuccess } from '../logic/task-tests/measurement.ts';
+import { isDecided, measurementsOf, untilFailure, untilSuccess } from '../logic/task-tests/measurement.ts';
 import type { TestResult } from '../logic/task-tests/result.ts';
+import { elapsedAt, scheduleOf } from '../logic/task-tests/schedule.ts';
+import { arrangementOf } from '../page/task-tests/arrangement.ts';
 
 function changeOf(from: object, to: object) {
   const [before, after] = [from, to].map((spec) => ({ object: { kind: 'Kind', metadata: { name: 'a' }, spec } }));
@@ -37,11 +39,62 @@ test.each([
 });
 
 test("a run isn't marked as failed beside a count of zero failed requests", () => {
-  const failed = { fromUs: 10, failure: {}, requests: [{ atUs: 15, failed: 1 }] } as unknown as TestResult;
-  const decided = (result: TestResult) => [4, 5, Infinity].map((us) => isDecided({ kind: 'requests' }, result, us));
+  const failed = { fromUs: 10, endUs: 30, failure: {}, requests: [{ atUs: 15, failed: 1 }] } as unknown as TestResult;
+  const decided = (result: TestResult) => [4, 5, 20].map((us) => isDecided({ kind: 'requests' }, result, us));
   expect(decided(failed)).toEqual([false, true, true]);
   expect(decided({ ...failed, failure: undefined })).toEqual([false, false, true]);
-  expect(isDecided({ kind: 'verdict' }, failed, 0)).toBe(true);
+  expect([19, 20].map((us) => isDecided({ kind: 'verdict' }, failed, us))).toEqual([false, true]);
+});
+
+test.each([
+  ['has recovered', { expect: {} }, 20, 3e6],
+  ['still fails', { expect: {} }, 6, 6e6],
+  ['waited in vain', { expect: {}, within: '1m' }, 20, 20e6],
+])('a failed run that %s stops at the moment that shows why', (_, step, seconds, stopUs) => {
+  const requests = Array.from({ length: seconds }, (_, at) => ({
+    atUs: (at + 1) * 1e6,
+    failed: [0, 2, 9, 1][at] ?? 0,
+  }));
+  const endUs = seconds * 1e6;
+  const run = {
+    failure: { at: 0 },
+    fromUs: 0,
+    endUs,
+    requests,
+    steps: [{ fromUs: 0, endUs }],
+  } as unknown as TestResult;
+  expect(untilFailure({ name: '', steps: [step] }, run)).toMatchObject({ endUs: stopUs, steps: [{ endUs: stopUs }] });
+});
+
+/** A run whose steps take these many virtual ms. It starts 1 ms before the first. */
+function runOf(...durations: readonly number[]): TestResult {
+  let endUs = 1_000;
+  const steps = durations.map((ms) => ({ fromUs: endUs, endUs: (endUs += ms * 1_000), isChecked: ms === 100 }));
+  return { fromUs: 0, endUs, steps } as unknown as TestResult;
+}
+
+test.each([
+  ['nothing but a condition', [runOf(0)], 2_000],
+  ['one command', [runOf(100)], 2_000],
+  ['two commands, with time to read the first', [runOf(100, 100)], 5_200],
+  ['a sale', [runOf(0, 1, 60_000, 1, 40_000)], 10_000],
+  ['a run beside a longer one', [runOf(100), runOf(120_000)], 10_000],
+])('a test of %s plays forward, to the end of its longest run', (_, runs, playMs) => {
+  const schedule = scheduleOf(runs);
+  const times = Array.from({ length: 101 }, (_, percent) => elapsedAt(schedule, percent / 100));
+  expect(schedule.at(-1)!.endMs).toBeCloseTo(playMs);
+  expect([times[0], times[100]]).toEqual([0, runs.at(-1)!.endUs]);
+  expect(times).toEqual(times.toSorted((one, other) => one - other));
+});
+
+test.each([
+  ['history', 900, 670, false, 'rows'],
+  ['capacity', 900, 670, false, 'columns'],
+  ['history', 1500, 500, false, 'columns'],
+  ['history', 900, 670, true, 'switch'],
+  ['capacity', 390, 400, false, 'switch'],
+] as const)('two runs of the %s view share a stage of %i by %i pixels', (view, width, height, isPresented, shared) => {
+  expect(arrangementOf(view, { width, height }, isPresented)).toBe(shared);
 });
 
 test.each([

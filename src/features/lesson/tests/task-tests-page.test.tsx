@@ -31,52 +31,99 @@ const states = () =>
     .getAllByRole('img')
     .map((icon) => icon.getAttribute('aria-label'));
 
-const results = () => [...screen.getByRole('list', { name: 'Results' }).children].map((row) => row.textContent);
+const runOf = (name: string) => screen.getByRole('group', { name });
+const outputOf = (name: string) => runOf(name).querySelector('samp')!.textContent;
+const played = () => Number(screen.getByRole('slider', { name: 'Time in the test' }).getAttribute('aria-valuenow'));
+const testStage = () => screen.queryByRole('region', { name: 'Test' });
+const SLOW = { interval: 100, timeout: 20_000 };
 
-test("a failed test is explained and can be watched, and the learner's cluster stays as it was", async () => {
+const withManifest = (text = source) =>
+  text.replace(
+    'check:',
+    'setup: kubectl create cm color --from-literal=sky=red\nwait: [{get: cm/color}]\nmanifest: {objects: [cm/color]}\ncheck:',
+  );
+
+async function edit(old: string, insert: string): Promise<void> {
+  await lessonShows(old);
+  const view = EditorView.findFromDOM(screen.getByRole('textbox', { name: 'Goal manifest' }))!;
+  const from = view.state.doc.toString().indexOf(old);
+  act(() => view.dispatch({ changes: { from, to: from + old.length, insert } }));
+}
+
+test("a failed test plays by itself and is then explained, and the learner's cluster stays as it was", async () => {
   const app = await openApp({ hash: `#md=${packText(source)}` });
   const hasMess = (): boolean => store().world.object('configmaps/default/mess') !== undefined;
   await says('Make it blue');
   await waitFor(() => expect(states()).toEqual(['To do', 'To do']));
   await app.command({ type: 'kubectl', line: 'create cm color --from-literal=sky=red' });
+  await waitFor(() => expect(played()).toBeGreaterThan(0), SLOW);
+  expect(states()).toEqual(['Done', 'Checking']);
+  expect(lesson()).not.toHaveTextContent('The sky has another color.');
   await lessonShows('The sky has another color.');
   await lessonShows('Expectedexit code 0, /^blue$/Foundexit code 0, red');
   expect([states(), hasMess()]).toEqual([['Done', 'Failed'], false]);
   const { commands } = store().session.file;
   expect(commands).toHaveLength(1);
+  expect([played(), outputOf('With your change')]).toEqual([100, 'red']);
 
-  await pressInLesson('Watch');
-  await waitFor(
-    () => expect(screen.getByRole('slider', { name: 'Time in the test' })).toHaveAttribute('aria-valuenow', '100'),
-    { interval: 250, timeout: 20_000 },
-  );
-  expect(results()).toEqual(['Yoursred']);
+  await pressInLesson('It is blue');
+  await waitFor(() => expect(played()).toBeLessThan(100));
+  await waitFor(() => expect(played()).toBe(100), SLOW);
   expect([store().session.file.commands, hasMess(), states()]).toEqual([commands, false, ['Done', 'Failed']]);
   await app.user.click(screen.getByRole('button', { name: 'Back to your cluster' }));
   expect(screen.queryByRole('region', { name: 'Test' })).toBeNull();
 });
 
 test('a goal is solved in its manifest, and waits for Next with the results before and after', async () => {
-  const fields =
-    'setup: kubectl create cm color --from-literal=sky=red\nwait: [{get: cm/color}]\nmanifest: {objects: [cm/color]}\ncheck:';
-  const app = await openApp({ hash: `#md=${packText(source.replace('check:', fields))}` });
+  const app = await openApp({ hash: `#md=${packText(withManifest())}` });
   const solve = async (): Promise<void> => {
-    await lessonShows('sky: red');
-    const view = EditorView.findFromDOM(screen.getByRole('textbox', { name: 'Goal manifest' }))!;
-    const from = view.state.doc.toString().indexOf('red');
-    act(() => view.dispatch({ changes: { from, to: from + 3, insert: 'blue' } }));
+    await edit('sky: red', 'sky: blue');
     await pressInLesson('Apply');
     await says('Solved');
   };
   await solve();
   await lessonShows('ConfigMap color- sky: red+ sky: blue');
-  await waitFor(() => expect(results()).toEqual(['Beforered', 'Yoursblue']));
+  expect(['Before your change', 'With your change'].map(outputOf)).toEqual(['red', 'blue']);
   await app.finish(store().branches.undo());
   await says('Make it blue');
   await solve();
   await pressInLesson('Next');
   await says('Well done');
   expect(screen.queryByRole('region', { name: 'Test' })).toBeNull();
+});
+
+test('a test can be paused, scrubbed and skipped, and editing returns to the cluster', async () => {
+  const app = await openApp({
+    hash: `#md=${packText(withManifest(source.replace('- kubectl create cm mess', '- {sleep: 40s}')))}`,
+  });
+  await edit('sky: red', 'sky: gray');
+  await pressInLesson('Apply');
+  await waitFor(() => expect(played()).toBeGreaterThan(0), SLOW);
+  const controls = within(document.querySelector<HTMLElement>('.test-controls')!);
+  await app.user.click(controls.getByRole('button', { name: 'Pause' }));
+  const pausedAt = played();
+  act(() => controls.getByRole('slider').focus());
+  await app.user.keyboard('{ArrowRight}');
+  expect([played(), states()]).toEqual([pausedAt + 1, ['Done', 'Checking']]);
+  await pressInLesson('Skip ahead');
+  expect([played(), states()]).toEqual([100, ['Done', 'Failed']]);
+  await edit('sky: gray', 'sky: green');
+  expect(testStage()).toBeNull();
+  expect(lesson()).toHaveTextContent('The sky has another color.');
+});
+
+test("the tests don't run after an Apply that was refused", async () => {
+  await openApp({ hash: `#md=${packText(withManifest())}` });
+  await edit('sky: red', 'sky: 1');
+  await pressInLesson('Apply');
+  await lessonShows('Apply failed.');
+  const { nowUs } = store().playback.getState();
+  const seen = new Set<string | null | undefined>();
+  await waitFor(() => {
+    seen.add(states()[1]);
+    expect(store().playback.getState().nowUs).toBeGreaterThan(nowUs + 4_000_000);
+  }, SLOW);
+  expect([[...seen], testStage()]).toEqual([['To do'], null]);
 });
 
 test("a goal's file is shown, and follows the terminal", async () => {
@@ -110,7 +157,7 @@ test('a link to a goal can be solved after a typo, and Share offers that link', 
   await pressInLesson('Correct it');
   await pressInLesson('Apply');
   await lessonShows('SolvedYou edited it. Pods now read blue.');
-  expect(await screen.findByRole('region', { name: 'Test' })).toHaveTextContent('Test: It is blue');
+  expect(await screen.findByRole('region', { name: 'Test' })).toHaveTextContent('Test on a copy: It is blue');
   await app.user.click(screen.getByRole('button', { name: 'Share' }));
   expect((await screen.findByRole<HTMLInputElement>('textbox', { name: 'Share' })).value).toContain('#step=blue&md=');
 });

@@ -13,6 +13,8 @@ export type Measurement =
 
 /** A shorter wait only allows for delays, and isn't what the test is about. */
 const MIN_MEASURED_US = 20_000_000;
+/** After this many seconds without a failed request, the picture no longer shows why they failed. */
+const RECOVERED_SECONDS = 5;
 
 const countsRequests = (step: TestStep): boolean => JSON.stringify(step).includes('"users":');
 
@@ -65,14 +67,36 @@ export function measurementsOf(test: TaskTest, runs: readonly TestResult[]): Mea
 }
 
 /**
- * Whether a run's verdict can be shown after playing `playedUs` of it, which is Infinity at its end. Requests are
- * counted as they are played, so their verdict waits for the first failure or the end.
+ * Whether a run's verdict can be shown after playing `playedUs` of it. Requests are counted as they are played, so the
+ * first one that fails decides.
  */
-export const isDecided = ({ kind }: Measurement, result: TestResult, playedUs: number): boolean =>
-  kind !== 'requests' ||
-  playedUs === Infinity ||
-  (result.failure !== undefined &&
-    result.requests.some(({ atUs, failed }) => failed > 0 && atUs - result.fromUs <= playedUs));
+export const isDecided = (
+  { kind }: Measurement,
+  { failure, requests, fromUs, endUs }: TestResult,
+  playedUs: number,
+): boolean =>
+  playedUs >= endUs - fromUs ||
+  (kind === 'requests' &&
+    failure !== undefined &&
+    requests.some(({ atUs, failed }) => failed > 0 && atUs - fromUs <= playedUs));
+
+/**
+ * A failed run up to the moment that shows why. That is its end, unless it looks back at a time in which the users'
+ * requests failed, and the cluster has recovered since. Then it's the second in which most of them failed.
+ */
+export function untilFailure({ steps }: TaskTest, run: TestResult): TestResult {
+  const step = steps[run.failure?.at ?? -1];
+  const looksBack = typeof step === 'object' && 'expect' in step && !step.within;
+  const worst = run.requests.toSorted((one, other) => other.failed - one.failed)[0];
+  if (!looksBack || !worst?.failed || run.requests.slice(-RECOVERED_SECONDS).some(({ failed }) => failed > 0))
+    return run;
+  const started = run.steps.filter(({ fromUs }) => fromUs < worst.atUs);
+  return {
+    ...run,
+    endUs: worst.atUs,
+    steps: started.map((one) => ({ ...one, endUs: Math.min(one.endUs, worst.atUs) })),
+  };
+}
 
 /** A passed run up to the step at which `before` failed. Later steps often break something on purpose. */
 export function untilSuccess(test: TaskTest, before: TestResult, passed: TestResult): TestResult {

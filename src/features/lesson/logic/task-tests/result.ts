@@ -70,6 +70,8 @@ export interface StepRecord {
   /** What it did, with the values filled in, and the end of what that printed. */
   readonly action?: Action;
   readonly output?: string;
+  /** How the command ends is the point of the step, and not only a preparation. */
+  readonly isChecked?: boolean;
 }
 
 /** The result of one test. It is plain data, so that it can be sent between threads. */

@@ -107,8 +107,11 @@ class Tester {
     for (const [at, step] of steps.entries()) {
       [this.at, this.stepUs, this.performed] = [at, this.copy.nowUs, {}];
       yield* this.step(step);
-      this.steps.push({ fromUs: this.stepUs, endUs: this.copy.nowUs, ...this.performed });
-      if (this.hasFailed()) break;
+      const hasFailed = this.hasFailed();
+      const isChecked =
+        (typeof step === 'object' && 'run' in step) || (typeof step === 'string' && this.failure?.at === at);
+      this.steps.push({ fromUs: this.stepUs, endUs: this.copy.nowUs, ...this.performed, isChecked });
+      if (hasFailed) break;
     }
     return this.broken ?? this.failure;
   }

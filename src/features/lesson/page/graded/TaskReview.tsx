@@ -1,4 +1,4 @@
-import { useMemo } from 'react';
+import { useEffect, useMemo } from 'react';
 import { DocumentView } from '../../../../app/guide/document/DocumentView.tsx';
 import { compact, type Block, type GuideDocument } from '../../../../app/guide/document/model.ts';
 import { useLanguage, useTexts } from '../../../../app/i18n/index.ts';
@@ -9,7 +9,7 @@ import { entryOf, isSkipped } from '../../logic/graded/attempt.ts';
 import { tasksOf } from '../../logic/graded/tasks.ts';
 import { textIn } from '../course/load.ts';
 import { commandMoments, Moments, useShownMoment } from './Moments.tsx';
-import { usePlayback } from '../task-tests/useCopy.ts';
+import { TestClock } from '../task-tests/test-clock.ts';
 import { FilledText } from '../guide/text.ts';
 import { modelAnswer } from './blocks.tsx';
 import { Criteria, Revisit } from './Criteria.tsx';
@@ -41,7 +41,11 @@ function Commands({ start, session, endUs, onGo }: Review & { readonly onGo: () 
 type ReviewStage = ReturnType<typeof useReviewStage>;
 
 function TestPlayback({ watched }: { readonly watched: NonNullable<ReviewStage['watched']> }) {
-  usePlayback(store(), watched.review.tests[watched.index]!, watched);
+  useEffect(() => {
+    const run = watched.review.tests[watched.index]!;
+    store().scrub(false);
+    return new TestClock([run]).show(store(), run);
+  }, [watched]);
   return null;
 }
 

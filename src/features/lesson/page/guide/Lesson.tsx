@@ -184,7 +184,7 @@ function pastNotice(player: Player, language: Language): string | undefined {
 export function lessonDocument(player: Player, props: LessonProps, language: Language): GuideDocument {
   const [t, tGuide] = [translate('lesson', language), translate('guide', language)];
   const { lesson, step } = player;
-  const { at, waiting, stuck, restarted, continuedAt, updatedAt, isSolved } = player.state.getState();
+  const { at, waiting, stuck, restarted, continuedAt, updatedAt, isSolved, watched } = player.state.getState();
   const { title, summary, steps } = textIn(lesson, language);
   const titled = steps.filter((text) => text.title.length > 0).length;
   // Homework counts the steps that are graded, which leaves out the ending.
@@ -208,7 +208,8 @@ export function lessonDocument(player: Player, props: LessonProps, language: Lan
     const blocks: Block[] = [{ kind: 'paragraph', text: [{ text: summary }] }];
     return { ...frame, loading: true, step: { id: 'loading', title: t('loading'), blocks } };
   }
-  const solved = isSolved && !player.isBehind && waiting === 'no' && checklists.current()?.solvedStep(player, language);
+  const isOver = isSolved && !watched?.holdsVerdict && !player.isBehind && waiting === 'no';
+  const solved = isOver && checklists.current()?.solvedStep(player, language);
   if (solved) return { ...frame, step: solved, next: nextAction(player, language) };
   const verdict = waiting === 'no' && verdictBefore(player, at, language);
   const turn = (isShown: boolean) => (): void => player.state.setState({ verdict: { at, isShown } });
@@ -234,8 +235,9 @@ function showsVerdict({ state, visits, step, isBehind }: Player): boolean {
 
 function nextAction(player: Player, language: Language): Action {
   const [t, tGuide] = [translate('lesson', language), translate('guide', language)];
-  const { waiting, isSolved, apply, feedback } = player.state.getState();
+  const { waiting, isSolved, apply, feedback, watched } = player.state.getState();
   if (waiting !== 'no') return { label: t('skip'), run: waiting === 'watching' ? () => player.skip() : undefined };
+  if (watched?.holdsVerdict) return { label: t('skip'), run: () => watched.clock.moveTo(1), primary: false };
   if (apply) return { label: t(player.step!.manifest?.replace ? 'replace' : 'apply'), run: apply };
   if (player.step!.countdown && !player.isBehind && !isSolved) {
     if (feedback?.kind === 'broken') return { ...rewindAction(player, language), label: t('round.again') };

@@ -1,6 +1,8 @@
+import type { Store } from '../../../../app/state/index.ts';
 import type { SessionFile } from '../../../../protocol/index.ts';
 import type { Failure, Judgment } from '../../logic/playthrough.ts';
 import type { TestResult } from '../../logic/task-tests/result.ts';
+import type { TestClock } from '../task-tests/test-clock.ts';
 
 /** What the guide says about an unfinished task. */
 export type Feedback =
@@ -20,19 +22,27 @@ export interface TestsState {
   /** The cluster has changed since. */
   readonly isOutdated?: boolean;
   readonly hasCrashed?: boolean;
-  /** A test is running without the learner's changes. */
-  readonly isComparing?: boolean;
-  /** Once the goal is solved, the watched tests' results without the learner's changes. Null stands for a crash. */
-  readonly before?: { readonly session: SessionFile; readonly results: Readonly<Record<number, TestResult | null>> };
 }
 
-/** A test whose copy the stage shows. Setting a new object plays it again. */
+/** A test runs with the learner's changes, and for comparison without them. */
+export type Side = 'before' | 'yours';
+
+export interface WatchedRun {
+  readonly side: Side;
+  /** The part that is played. */
+  readonly result: TestResult;
+  /** Returns the store that has the run, or will soon. */
+  readonly open: () => Store;
+}
+
+/** A test whose copies the stage shows. */
 export interface Watched {
   readonly index: number;
-  readonly session: SessionFile;
-  readonly result: TestResult;
-  /** The stage shows its run in the unchanged cluster instead. */
-  readonly isBefore?: boolean;
+  /** The learner's is last. */
+  readonly runs: readonly WatchedRun[];
+  readonly clock: TestClock;
+  /** It started by itself, and the guide doesn't say how the tests ended until it's over. */
+  readonly holdsVerdict: boolean;
 }
 
 export interface PlayerState {

@@ -229,7 +229,7 @@ export class Player {
 
   /** Plays one of the latest task's tests on the stage. */
   watch(index: number): void {
-    this.tests?.watch(this.playthrough, index);
+    void this.tests?.watch(this.playthrough, index);
   }
 
   /** Performs the whole solution without showing it. */
@@ -390,11 +390,10 @@ export class Player {
     else if (before?.kind === 'settling') this.speed.settlingEnded(this.playthrough);
   }
 
-  /** A goal waits for Next, and shows its success meanwhile. */
+  /** A goal waits for Next. */
   private complete(): void {
     if (!this.tests || !isGoal(this.lesson, this.playthrough.index)) return this.next();
     this.state.setState({ isSolved: true, feedback: undefined });
     this.speed.rest();
-    void this.tests.showSuccess(this.playthrough);
   }
 }

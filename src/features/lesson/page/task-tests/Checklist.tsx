@@ -1,4 +1,4 @@
-import { Circle, CircleCheck, CircleX, LoaderCircle } from 'lucide-react';
+import { Circle, CircleCheck, CircleX, LoaderCircle, Play } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useStore } from 'zustand';
 import { type Block, type RichText } from '../../../../app/guide/document/model.ts';
@@ -6,33 +6,43 @@ import { GlossaryContext, Text } from '../../../../app/guide/document/Text.tsx';
 import { translate, useLanguage, useTexts } from '../../../../app/i18n/index.ts';
 import type { Judgment } from '../../logic/playthrough.ts';
 import { textAt } from '../guide/document.ts';
-import type { TestsState } from '../player/player-state.ts';
+import type { PlayerState } from '../player/player-state.ts';
 import type { Player } from '../player/player.ts';
 import { FailedTest } from './FailedTest.tsx';
+import type { TestClock } from './test-clock.ts';
 import './task-tests.css';
 
 const icons = { open: Circle, checking: LoaderCircle, met: CircleCheck, failed: CircleX };
 type RowState = keyof typeof icons;
 
-function Row({
-  state,
-  text,
-  children,
-}: {
+interface RowProps {
   readonly state: RowState;
   readonly text: RichText;
-  readonly children?: ReactNode;
-}) {
+}
+
+function Row({ state, text, children }: RowProps & { readonly children?: ReactNode }) {
   const { t } = useTexts('taskTests');
   const StateIcon = icons[state];
   return (
     <li data-state={state}>
       <StateIcon role="img" aria-label={t(`states.${state}`)} />
-      <span>
-        <Text text={text} />
-      </span>
-      {children}
+      {children ?? (
+        <span>
+          <Text text={text} />
+        </span>
+      )}
     </li>
+  );
+}
+
+/** While its test first plays, a row fills up, and then gets its verdict. */
+function PlayedRow({ clock, state, ...props }: RowProps & { readonly clock: TestClock; readonly children: ReactNode }) {
+  const percent = useStore(clock.state, ({ share, hasEnded }) => (hasEnded ? undefined : Math.floor(100 * share)));
+  return (
+    <Row {...props} state={percent === undefined ? state : 'checking'}>
+      {props.children}
+      {percent !== undefined && <i className="checklist__played" style={{ width: `${percent}%` }} />}
+    </Row>
   );
 }
 
@@ -42,8 +52,13 @@ function conditionState(state: Judgment['conditions'][number] | undefined, isKep
   return state === 'settling' ? 'checking' : (state ?? 'open');
 }
 
-function testState({ results, running, isOutdated }: TestsState, index: number): RowState {
-  if (running === index) return 'checking';
+/** No test has a verdict before one has played. */
+const isUndecided = ({ tests, watched }: PlayerState): boolean =>
+  tests.running !== undefined || !!watched?.holdsVerdict;
+
+function testState(state: PlayerState, index: number): RowState {
+  const { results, running, isOutdated } = state.tests;
+  if (isUndecided(state)) return running === index && !state.watched ? 'checking' : 'open';
   if (results[index]?.failure) return 'failed';
   return results[index] && !isOutdated ? 'met' : 'open';
 }
@@ -51,11 +66,12 @@ function testState({ results, running, isOutdated }: TestsState, index: number):
 /** The goal of the task that is shown: its labeled conditions and its tests, each with its state. */
 function Checklist({ player, isDone }: { readonly player: Player; readonly isDone: boolean }) {
   const { t } = useTexts('taskTests');
-  const { at, conditions, tests, watched, waiting } = useStore(player.state);
+  const state = useStore(player.state);
+  const { at, conditions, tests, watched, waiting } = state;
   const text = textAt(player, at, useLanguage());
   const { labels } = text.step;
   const checks = player.step!.check.length;
-  const shown = (state: RowState): RowState => (isDone ? 'met' : state);
+  const shown = (actual: RowState): RowState => (isDone ? 'met' : actual);
   const canWatch = !player.isBehind && waiting === 'no';
   const total = text.step.tests.length;
   if (total === 0 && !labels.some(Boolean)) return null;
@@ -73,22 +89,31 @@ function Checklist({ player, isDone }: { readonly player: Player; readonly isDon
                 />
               ),
           )}
-          {text.step.tests.map(({ name }, index) => (
-            <Row key={index} text={text.inline(name)} state={shown(testState(tests, index))}>
-              {canWatch && tests.results[index] ? (
-                <button type="button" className="link" onClick={() => player.watch(index)}>
-                  {t(watched?.index === index ? 'again' : 'watch')}
-                </button>
-              ) : (
-                <small>{t('test')}</small>
-              )}
-            </Row>
-          ))}
+          {text.step.tests.map(({ name }, index) => {
+            const row = { text: text.inline(name), state: shown(testState(state, index)) };
+            const isWatched = watched?.index === index;
+            const button = canWatch && tests.results[index] && (
+              <button type="button" title={t('watch')} aria-pressed={isWatched} onClick={() => player.watch(index)}>
+                <span>
+                  <Text text={row.text} />
+                </span>
+                <Play aria-hidden />
+              </button>
+            );
+            return isWatched && button ? (
+              <PlayedRow key={index} {...row} clock={watched.clock}>
+                {button}
+              </PlayedRow>
+            ) : (
+              <Row key={index} {...row}>
+                {button || undefined}
+              </Row>
+            );
+          })}
         </ul>
         <p className="visually-hidden" role="status">
           {tests.running !== undefined && t('running', { current: tests.running + 1, total })}
         </p>
-        {isDone && canWatch && tests.isComparing && <p className="checklist__comparing">{t('comparing')}</p>}
         {tests.hasCrashed && <p role="alert">{t('crashed')}</p>}
       </GlossaryContext>
     </div>
@@ -105,7 +130,7 @@ export function failureBlock(player: Player): Block | undefined {
   const { results, isOutdated } = player.state.getState().tests;
   const index = results.findIndex(({ failure }) => failure);
   const failure = results[index]?.failure;
-  if (!failure) return undefined;
+  if (!failure || isUndecided(player.state.getState())) return undefined;
   const content = (
     <div>
       {isOutdated && <p className="checklist__outdated">{translate('taskTests')('outdated')}</p>}

@@ -1,107 +1,102 @@
 import { Circle, CircleCheck, CircleX } from 'lucide-react';
-import type { ReactNode } from 'react';
+import { useStore } from 'zustand';
 import { Text } from '../../../../app/guide/document/Text.tsx';
 import { formatSpan, useLanguage, useTexts } from '../../../../app/i18n/index.ts';
 import { Button } from '../../../../app/ui/index.ts';
 import { failedIn } from '../../logic/request-counts.ts';
-import { isDecided, measurementsOf, type Measurement } from '../../logic/task-tests/measurement.ts';
-import type { TestResult } from '../../logic/task-tests/result.ts';
-import type { Watched } from '../player/player-state.ts';
+import { isDecided, measurementsOf } from '../../logic/task-tests/measurement.ts';
+import type { Side, Watched, WatchedRun } from '../player/player-state.ts';
 import type { Player } from '../player/player.ts';
 import { RequestBars } from '../guide/RequestBars.tsx';
 import { FilledText } from '../guide/text.ts';
 import { explain } from './explain.ts';
-
-/** `tone` is undefined while the test is still playing. */
-function TestVerdict({ tone }: { readonly tone: 'ok' | 'bad' | undefined }) {
-  const { t } = useTexts('taskTests');
-  if (tone === 'bad') return <CircleX role="img" aria-label={t('states.failed')} />;
-  if (tone === 'ok') return <CircleCheck role="img" aria-label={t('states.met')} />;
-  return <Circle role="img" aria-label={t('states.checking')} />;
-}
-
-const amountOf = (measured: Measurement): number =>
-  measured.kind === 'time' ? measured.us : measured.kind === 'peak' ? measured.value : 0;
-
-const figure = (label: string, drawing: ReactNode) => (
-  <>
-    <b>
-      <Text text={label} />
-    </b>
-    {drawing}
-  </>
-);
+import { quote } from './sentence.ts';
 
 interface ResultsProps {
   readonly player: Player;
   readonly watched: Watched;
-  /** Infinity once the test has been played to its end. */
-  readonly playedUs: number;
 }
 
-/**
- * What a test measured in the learner's cluster. If it fails without their changes, both runs are drawn on one scale,
- * and either can be put on the stage.
- */
-export function TestResults({ player, watched, playedUs }: ResultsProps) {
+const icons = { checking: Circle, met: CircleCheck, failed: CircleX };
+
+/** What a run has measured by the time that is shown. `isAlone` means that its picture may be out of sight. */
+function Outcome({
+  player,
+  watched,
+  run,
+  isAlone,
+}: ResultsProps & { readonly run: WatchedRun; readonly isAlone?: boolean }) {
   const { t } = useTexts('taskTests');
   const language = useLanguage();
-  const { at, tests } = player.state.getState();
-  const { index, isBefore = false, result: yours } = watched;
-  const before = tests.before?.results[index];
-  const runs = before?.failure ? [before, yours] : [yours];
-  if (!runs[0]!.failure) return null;
+  const { at } = player.state.getState();
+  const { index, runs, clock } = watched;
+  const playedUs = useStore(clock.state, ({ elapsedUs }) => elapsedUs);
   const test = player.lesson.steps[at]!.tests[index]!;
-  const measurements = measurementsOf(test, runs);
-  // A run that waits in vain lasts longer, so both are counted for the same time if that shows the difference.
-  const ownUs = yours.endUs - yours.fromUs;
-  const early = runs[0]!.requests.filter(({ atUs }) => atUs - runs[0]!.fromUs <= ownUs);
-  const spanUs = Math.max(ownUs, failedIn(early) > failedIn(yours.requests) ? 0 : runs[0]!.endUs - runs[0]!.fromUs);
-  const outcomeOf = ({ failure, requests, fromUs }: TestResult, measured: Measurement) => {
-    if (measured.kind === 'requests') {
-      const played = requests.filter(({ atUs }) => atUs - fromUs <= Math.min(playedUs, spanUs));
-      return figure(
-        t('result.failed', { count: failedIn(played) }),
-        <RequestBars counts={played} fromUs={fromUs} spanUs={spanUs} />,
-      );
-    }
-    if (measured.kind === 'output') return <samp title={measured.line}>{measured.line}</samp>;
-    const bar = <i style={{ width: `${(100 * amountOf(measured)) / Math.max(1, ...measurements.map(amountOf))}%` }} />;
-    if (measured.kind === 'peak') return figure(t('result.peak', measured), bar);
-    if (measured.kind === 'time')
-      return figure(t(failure ? 'result.late' : 'result.after', { time: formatSpan(measured.us) }), bar);
-    const text = new FilledText(player.lesson, at, language, failure?.values ?? player.visits[at]!.values);
-    const { name, otherwise } = text.step.tests[index]!;
-    const said = failure ? otherwise[failure.at] : name;
-    if (!said)
-      return (
-        <p>
-          <Text text={explain(failure!, test.steps[failure!.at]!, language).sentence.text} />
-        </p>
-      );
+  const results = runs.map(({ result }) => result);
+  const measured = measurementsOf(test, results)[runs.indexOf(run)]!;
+  const { failure, requests, fromUs, endUs } = run.result;
+  const state = isDecided(measured, run.result, playedUs) ? (failure ? 'failed' : 'met') : 'checking';
+  const counted = requests.filter(({ atUs }) => playedUs >= endUs - fromUs || atUs - fromUs <= playedUs);
+  const words = (): string => {
+    const count = failedIn(counted);
+    if (measured.kind === 'requests')
+      return t(state === 'met' && count > 0 ? 'result.tolerated' : 'result.failed', { count });
+    if (state === 'checking') return t('result.running');
+    if (measured.kind === 'peak') return t('result.peak', measured);
+    if (measured.kind === 'time') return t(failure ? 'result.late' : 'result.after', { time: formatSpan(measured.us) });
+    if (measured.kind === 'output' && isAlone) return quote(measured.line);
+    // The guide explains the learner's own failure, and a command's output speaks for itself.
+    if (!failure || run.side === 'yours' || measured.kind === 'output') return t(`result.verdict.${state}`);
+    const text = new FilledText(player.lesson, at, language, failure.values);
+    const said = text.step.tests[index]!.otherwise[failure.at];
     // The first sentence says what happened, and the others give advice.
-    return <p>{text.plain(said).split(/(?<=\.)\s/)[0]}</p>;
+    return said
+      ? text.plain(said).split(/(?<=\.)\s/)[0]!
+      : explain(failure, test.steps[failure.at]!, language).sentence.text;
   };
+  const StateIcon = icons[state];
+  const spanUs = Math.max(...results.map((result) => result.endUs - result.fromUs));
   return (
-    <ul className="test-results" aria-label={t('result.title')}>
-      {runs.map((run, position) => {
-        const [side, measured] = [run === yours ? 'yours' : 'before', measurements[position]!] as const;
-        const tone = isDecided(measured, run, playedUs) ? (run.failure ? 'bad' : 'ok') : undefined;
-        return (
-          <li key={side} data-tone={tone}>
-            <Button
-              look="quiet"
-              title={t(`result.show.${side}`)}
-              aria-pressed={isBefore === (side === 'before')}
-              onClick={() => player.state.setState({ watched: { ...watched, isBefore: side === 'before' } })}
-            >
-              {t(`result.${side}`)}
-            </Button>
-            <TestVerdict tone={tone} />
-            {outcomeOf(run, measured)}
-          </li>
-        );
-      })}
+    <>
+      <p className="test-outcome" data-state={state} data-kind={measured.kind} title={words().replaceAll('`', '')}>
+        <StateIcon role="img" aria-label={t(`states.${state}`)} />
+        <span>
+          <Text text={words()} />
+        </span>
+      </p>
+      {isAlone && measured.kind === 'requests' && <RequestBars counts={counted} fromUs={fromUs} spanUs={spanUs} />}
+    </>
+  );
+}
+
+/** The line above a run's picture. */
+export function RunResult(props: ResultsProps & { readonly run: WatchedRun }) {
+  const { t } = useTexts('taskTests');
+  return (
+    <div className="test-run__head">
+      {props.watched.runs.length > 1 && <strong>{t(`result.${props.run.side}`)}</strong>}
+      <Outcome {...props} />
+    </div>
+  );
+}
+
+/** Both runs' results where only one picture fits. Either can be put on the stage. */
+export function RunSwitch({
+  chosen,
+  onChoose,
+  ...props
+}: ResultsProps & { readonly chosen: Side; readonly onChoose: (side: Side) => void }) {
+  const { t } = useTexts('taskTests');
+  return (
+    <ul className="test-switch" aria-label={t('result.title')}>
+      {props.watched.runs.map((run) => (
+        <li key={run.side}>
+          <Button look="quiet" aria-pressed={run.side === chosen} onClick={() => onChoose(run.side)}>
+            {t(`result.${run.side}`)}
+          </Button>
+          <Outcome {...props} run={run} isAlone />
+        </li>
+      ))}
     </ul>
   );
 }

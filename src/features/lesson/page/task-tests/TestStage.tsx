@@ -1,31 +1,22 @@
-import { useEffect, type SyntheticEvent } from 'react';
+import { useEffect, useLayoutEffect, useRef, useState, type RefObject } from 'react';
 import { useStore } from 'zustand';
-import { Text } from '../../../../app/guide/document/Text.tsx';
-import { formatVirtual, useLanguage, useTexts, type Language } from '../../../../app/i18n/index.ts';
-import { AppStoreContext, navigate, pageState, store, type Store, viewUs } from '../../../../app/state/index.ts';
-import { Icon, IconButton, Slider, usePageClass } from '../../../../app/ui/index.ts';
-import { Stage } from '../../../../app/view-frame/Stage.tsx';
+import { useLanguage, useTexts } from '../../../../app/i18n/index.ts';
+import { navigate, pageState, store } from '../../../../app/state/index.ts';
+import { Button, Icon, usePageClass } from '../../../../app/ui/index.ts';
+import { afterResize } from '../../../../app/ui/watch-size.ts';
 import { ViewSelect } from '../../../../app/views/ViewSelect.tsx';
 import type { TaskTest } from '../../logic/schema.ts';
-import type { TestResult } from '../../logic/task-tests/result.ts';
 import { activePlayer } from '../player/active-player.ts';
 import { textAt } from '../guide/document.ts';
-import { actionText, isScript } from '../guide/interlude.ts';
-import type { Watched } from '../player/player-state.ts';
+import type { Side, Watched } from '../player/player-state.ts';
 import type { Player } from '../player/player.ts';
-import { TestResults } from './TestResults.tsx';
-import { useCopy, usePlayback } from './useCopy.ts';
+import { arrangementOf } from './arrangement.ts';
+import { RunPicture } from './RunPicture.tsx';
+import { TestControls } from './TestControls.tsx';
+import { RunResult, RunSwitch } from './TestResults.tsx';
 import './test-stage.css';
 
-interface WatchedProps {
-  readonly player: Player;
-  readonly watched: Watched;
-}
-
-/** The picture's buttons would act on the learner's cluster, and not on the copy. */
-const ignore = (event: SyntheticEvent): void => event.stopPropagation();
-
-/** Covers the stage with the copy of the cluster in which a test ran. The learner's own cluster stays open behind it. */
+/** Covers the stage with the copies of the cluster in which a test ran. The learner's own cluster stays open behind it. */
 export function TestStage() {
   const { player } = useStore(activePlayer);
   return player ? <OfPlayer player={player} /> : null;
@@ -36,37 +27,47 @@ function OfPlayer({ player }: { readonly player: Player }) {
   return watched ? <WatchedTest player={player} watched={watched} /> : null;
 }
 
-/** Opens the test's own view while it is watched, and gives it the room of the panels. */
-function useRoomFor({ view: name }: TaskTest): void {
-  useEffect(() => {
+/** Opens the test's own view, and gives it the room of the panels, unless the learner is still at work in one. */
+function useRoomFor({ view: name }: TaskTest, hasFailed: boolean): void {
+  const [isAtWork] = useState(() => hasFailed && !!document.activeElement?.closest('.drawer'));
+  useLayoutEffect(() => {
     const { drawerOpen, override } = store().settings.getState();
-    return drawerOpen ? override('drawerOpen', false) : undefined;
-  }, []);
+    return drawerOpen && !isAtWork ? override('drawerOpen', false) : undefined;
+  }, [isAtWork]);
   useEffect(() => {
     const { navigation, view, world } = store();
     return name && !world.isConcealed ? navigation.borrow({ view: name, subject: view.getState().subject }) : undefined;
   }, [name]);
 }
 
-function WatchedTest({ player, watched }: WatchedProps) {
+function useSize(element: RefObject<HTMLElement | null>) {
+  const [size, setSize] = useState<{ readonly width: number; readonly height: number }>();
+  useEffect(() => {
+    const box = element.current!;
+    return afterResize(box, () => setSize({ width: box.clientWidth, height: box.clientHeight }));
+  }, [element]);
+  return size;
+}
+
+function WatchedTest({ player, watched }: { readonly player: Player; readonly watched: Watched }) {
   const { t } = useTexts('taskTests');
-  const { at, tests } = player.state.getState();
-  const { index } = watched;
-  const before = watched.isBefore ? tests.before : undefined;
-  const result = before?.results[index] ?? watched.result;
-  const copy = useCopy(before?.session ?? watched.session, result);
+  const { at } = player.state.getState();
+  const { index, runs } = watched;
   const text = textAt(player, at, useLanguage());
   const view = useStore(store().view, ({ name }) => name);
   const isLarge = useStore(pageState, ({ presenting }) => presenting);
+  const section = useRef<HTMLElement>(null);
+  const size = useSize(section);
+  const [chosen, choose] = useState<Side>('yours');
   usePageClass('shows-test');
-  usePlayback(copy, result, watched);
-  useRoomFor(player.lesson.steps[at]!.tests[index]!);
+  useRoomFor(player.lesson.steps[at]!.tests[index]!, runs.at(-1)!.result.failure !== undefined);
+  const arrangement = runs.length > 1 && size ? arrangementOf(view, size, isLarge) : 'single';
+  const shown = runs.filter(({ side }) => arrangement !== 'switch' || side === chosen);
   return (
-    <section className="test-stage" aria-label={t('stage.label')}>
+    <section ref={section} className="test-stage" aria-label={t('stage.label')}>
       <div className="test-stage__bar">
         <p>
-          <strong>{t('stage.title', { name: text.plain(text.step.tests[index]!.name) })}</strong>{' '}
-          <span>{t(before ? 'stage.unchanged' : 'stage.copy')}</span>
+          <span>{t('stage.copy')}</span> <strong>{text.plain(text.step.tests[index]!.name)}</strong>
         </p>
         {!store().world.isConcealed && (
           <ViewSelect
@@ -74,66 +75,22 @@ function WatchedTest({ player, watched }: WatchedProps) {
             onChange={(name) => navigate({ view: name, subject: store().view.getState().subject })}
           />
         )}
-        <IconButton label={t('stage.back')} onClick={() => player.state.setState({ watched: undefined })}>
+        <Button look="quiet" aria-label={t('stage.back')} onClick={() => player.state.setState({ watched: undefined })}>
+          <span>{t('stage.back')}</span>
           <Icon name="close" />
-        </IconButton>
+        </Button>
       </div>
-      <div
-        className="test-stage__picture"
-        aria-busy={!copy}
-        onClickCapture={ignore}
-        onKeyDownCapture={(event) => ['Enter', ' '].includes(event.key) && ignore(event)}
-      >
-        <AppStoreContext value={copy ?? store()}>
-          <Stage key={String(!copy)} onlooker={t('stage.picture')} large={isLarge} />
-        </AppStoreContext>
+      <div className="test-stage__runs" data-arrangement={arrangement}>
+        {arrangement === 'switch' && <RunSwitch player={player} watched={watched} chosen={chosen} onChoose={choose} />}
+        {size &&
+          shown.map((run) => (
+            <div key={run.side} className="test-run" role="group" aria-label={t(`result.${run.side}`)}>
+              {arrangement !== 'switch' && <RunResult player={player} watched={watched} run={run} />}
+              <RunPicture key={`${index} ${run.result.fromUs}`} run={run} watched={watched} isLarge={isLarge} />
+            </div>
+          ))}
       </div>
-      <Progress player={player} watched={watched} result={result} copy={copy} />
+      <TestControls watched={watched} run={shown.at(-1)!} />
     </section>
-  );
-}
-
-/** What the test did last. */
-function actionAt({ steps }: TestResult, us: number, language: Language): string {
-  const action = steps.findLast((step) => step.action !== undefined && step.fromUs <= us)?.action ?? '';
-  return action === '' || isScript(action) ? '' : actionText(action, language);
-}
-
-function Progress({
-  player,
-  watched,
-  result,
-  copy,
-}: WatchedProps & { readonly result: TestResult; readonly copy: Store | undefined }) {
-  const { t } = useTexts('taskTests');
-  const language = useLanguage();
-  const { fromUs, endUs } = result;
-  const us = useStore((copy ?? store()).playback, (playback) => (copy ? viewUs(playback) : fromUs));
-  const time = formatVirtual(us - fromUs).slice(3, endUs - fromUs < 2_000_000 ? undefined : -4);
-  const scrub = (percent: number): void => {
-    copy?.scrub(true);
-    copy?.seek(fromUs + ((endUs - fromUs) * percent) / 100);
-  };
-  return (
-    <div className="test-stage__foot">
-      <div className="test-stage__progress">
-        <IconButton label={t('stage.again')} onClick={() => player.state.setState({ watched: { ...watched } })}>
-          <Icon name="start" />
-        </IconButton>
-        <Slider
-          label={t('stage.time')}
-          min={0}
-          max={100}
-          value={Math.round((100 * (us - fromUs)) / (endUs - fromUs))}
-          valueText={time}
-          onChange={scrub}
-        />
-        <time>{time}</time>
-        <p>
-          <Text text={copy ? actionAt(result, us, language) : t('stage.preparing')} />
-        </p>
-      </div>
-      <TestResults player={player} watched={watched} playedUs={us >= endUs ? Infinity : us - fromUs} />
-    </div>
   );
 }

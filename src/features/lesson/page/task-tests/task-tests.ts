@@ -1,11 +1,13 @@
 import type { StoreApi } from 'zustand/vanilla';
-import type { SessionFile, SimulationCommand } from '../../../../protocol/index.ts';
+import type { LoggedCommand, SessionFile, SimulationCommand } from '../../../../protocol/index.ts';
 import { JobRunner, type RunnerOptions } from '../../../../session/jobs/runner.ts';
 import { commandMayWrite, isTerminalBusy, type Store } from '../../../../app/state/index.ts';
 import { TEST_DELAY_US, type Judgment, type Playthrough } from '../../logic/playthrough.ts';
-import { untilSuccess } from '../../logic/task-tests/measurement.ts';
+import { isGoal } from '../../logic/goal.ts';
 import type { TestReply, TestRequest, TestResult } from '../../logic/task-tests/result.ts';
 import type { PlayerState, TestsState } from '../player/player-state.ts';
+import { TestPlayback, type TestedSession } from './test-playback.ts';
+import { UnchangedRuns } from './unchanged-runs.ts';
 
 /** How often the copies catch up with the learner's cluster, in real time. */
 const PREPARE_MS = 2_000;
@@ -17,6 +19,10 @@ const TIME_LIMIT_MS = 60_000;
 /** A line that starts by reading can go on to write, as in `kubectl get … | kubectl apply -f -`. */
 const mayChange = (command: SimulationCommand): boolean =>
   commandMayWrite(command) || (command.type === 'terminal' && /[;&\n]|\|.*\bk(ubectl)? /.test(command.input.trim()));
+
+/** `kubectl replace` reads a goal's manifest from its input. */
+const isApply = ({ command }: LoggedCommand): boolean =>
+  command.type === 'apply' || (command.type === 'kubectl' && command.stdin !== undefined);
 
 /** The session that reproduces the learner's cluster at a time, without what they keep beside it. */
 export function copyOf({ session }: Store, playheadUs: number): SessionFile {
@@ -38,13 +44,19 @@ export const runnerOptions = (store: Store): RunnerOptions => ({
   timeLimitMs: TIME_LIMIT_MS,
 });
 
-/** Runs a lesson's tests in a worker when they are due, and keeps copies of the cluster ready for them. */
+/** Runs a lesson's tests in a worker when they are due, keeps copies of the cluster ready for them, and plays one. */
 export class TaskTests {
   private readonly store: Store;
   private readonly player: StoreApi<PlayerState>;
   /** Called when the playthrough has new results to judge. */
   private readonly onResults: () => void;
   private readonly runner: JobRunner<TestRequest, TestReply>;
+  private readonly playback: TestPlayback;
+  private unchanged: UnchangedRuns | undefined;
+  /** The test and the step of the failure that played last. It doesn't play again after every command. */
+  private playedFailure = '';
+  /** The learner has pressed Check since their last change. */
+  private isAsked = false;
   /** Counts the runs that were started or given up. A result of an earlier one is ignored. */
   private runs = 0;
   /** How many commands the log had when it was last looked at. Undefined at the start of a step. */
@@ -61,6 +73,7 @@ export class TaskTests {
     this.player = player;
     this.onResults = onResults;
     this.runner = new JobRunner('task-tests', runnerOptions(store));
+    this.playback = new TestPlayback(store, player);
   }
 
   /** Call this with each judgment of a task. */
@@ -70,82 +83,91 @@ export class TaskTests {
     const hasChanged = this.hasChanged();
     if (hasChanged || !(holds || isSettling) || playthrough.visits.at(-1)!.acted) this.isUntouched = false;
     if (hasChanged) playthrough.retestAt(this.store.playback.getState().nowUs + TEST_DELAY_US);
+    if (hasChanged) this.isAsked = false;
+    const isIdle = this.state.running === undefined && !this.state.hasCrashed;
     if (hasChanged || !holds) this.supersede();
-    else if (needsTests && !this.isUntouched && this.state.running === undefined && !this.state.hasCrashed)
+    else if (needsTests && isIdle && (this.isAsked || !(this.isUntouched || this.isRefused)))
       void this.run(playthrough);
-    if (this.state.running === undefined && performance.now() >= this.prepareAtMs)
-      void this.prepare(Math.max(length, Math.min(2 * length, MAX_COPIES)));
+    // Preparing would take the processor from a test that is playing.
+    const isBusy = this.state.running !== undefined || this.player.getState().watched?.holdsVerdict;
+    if (!isBusy && performance.now() >= this.prepareAtMs)
+      void this.prepare(playthrough, Math.max(length, Math.min(2 * length, MAX_COPIES)));
   }
 
   /** Has the tests run again as soon as the conditions hold, unless they are running. */
   ask(playthrough: Playthrough): void {
+    this.isAsked = true;
     if (this.state.running !== undefined) return;
-    this.isUntouched = false;
     playthrough.retestAt(0);
     this.supersede();
   }
 
-  /** Plays a test that has ended. For a solved goal, it also runs the test without the learner's changes. */
-  watch(playthrough: Playthrough, index: number): void {
-    const { session, results, before } = this.state;
-    if (!session || !results[index]) return;
-    if (this.player.getState().isSolved && !before?.results[index]) void this.runUnchanged(playthrough, index);
-    this.player.setState({ watched: { index, session, result: results[index] } });
+  /** Plays a test that has ended. */
+  async watch(playthrough: Playthrough, index: number): Promise<void> {
+    const { session, results } = this.state;
+    const before = results[index]?.failure ? undefined : await this.runUnchanged(playthrough).runs[index];
+    if (session && results[index] && this.state.session === session)
+      this.play(playthrough, index, { session, result: results[index] }, before, false);
   }
 
-  /**
-   * Plays the first test that the learner's changes made pass. A test that passed anyway only guards against a fake
-   * solution, so without any other the stage stays on the learner's cluster.
-   */
-  async showSuccess(playthrough: Playthrough): Promise<void> {
-    const { runs } = this;
-    for (const index of this.state.results.keys()) {
-      await this.runUnchanged(playthrough, index);
-      const { watched, waiting, at } = this.player.getState();
-      if (runs !== this.runs || watched || waiting !== 'no' || at !== playthrough.index) return;
-      const { session, results, before } = this.state;
-      if (!session || !before?.results[index]?.failure) continue;
-      const result = untilSuccess(playthrough.lesson.steps[at]!.tests[index]!, before.results[index], results[index]!);
-      return this.player.setState({ watched: { index, session, result } });
-    }
+  private play(
+    { lesson, index: at }: Playthrough,
+    index: number,
+    yours: TestedSession,
+    before?: TestedSession,
+    holdsVerdict = true,
+  ): void {
+    const { tests } = lesson.steps[at]!;
+    const { waiting, at: shown } = this.player.getState();
+    if (waiting !== 'no' || shown !== at) return;
+    // The learner may select another test next.
+    const onEnd = (): void => void (tests.length > 1 && this.playback.follow(yours.session));
+    this.playback.play({ index, test: tests[index]!, holdsVerdict }, yours, before, onEnd);
   }
 
-  private async runUnchanged(playthrough: Playthrough, index: number): Promise<void> {
-    const { runs } = this;
-    const { lesson, values, index: at } = playthrough;
-    const { before = { session: copyOf(this.store, playthrough.untouchedUs(at)), results: {} } } = this.state;
-    this.show({ ...this.state, before, isComparing: true });
-    const setting = { values, startUs: lesson.session.playheadUs, runsToEnd: true };
-    let result: TestResult | null | undefined;
-    while (result === undefined) {
-      const outcome = await this.runner.run({
-        session: before.session,
-        test: lesson.steps[at]!.tests[index]!,
-        setting,
-      });
-      if (runs !== this.runs) return;
-      result = 'result' in outcome ? outcome.result.result : null;
-    }
-    this.show({
-      ...this.state,
-      isComparing: false,
-      before: { ...before, results: { ...this.state.before?.results, [index]: result } },
-    });
+  /** Starts the runs without the learner's changes, once in a step. Only a goal has any. */
+  private runUnchanged(playthrough: Playthrough): UnchangedRuns {
+    const { lesson, values, index } = playthrough;
+    return (this.unchanged ??= new UnchangedRuns(
+      this.runner,
+      copyOf(this.store, playthrough.untouchedUs(index)),
+      isGoal(lesson, index) ? lesson.steps[index]!.tests : [],
+      { values, startUs: lesson.session.playheadUs },
+    ));
   }
 
   /** Forgets the results, for another step or after a rewind. */
   reset(playthrough: Playthrough): void {
-    this.runs++;
-    [this.logged, this.isUntouched, this.isChanging] = [undefined, true, false];
+    this.forget();
+    [this.logged, this.isUntouched, this.isChanging, this.isAsked] = [undefined, true, false, false];
     playthrough.retestAt(0);
     if (playthrough.lesson.steps.slice(playthrough.index).every(({ tests }) => tests.length === 0)) this.close();
   }
 
   /** Ends the worker and its copies. A later task opens a new one. */
   close(): void {
-    this.runs++;
+    this.forget();
     this.runner.close();
     this.prepareAtMs = 0;
+  }
+
+  private forget(): void {
+    this.runs++;
+    this.unchanged?.cancel();
+    [this.unchanged, this.playedFailure] = [undefined, ''];
+    this.playback.close();
+  }
+
+  /** The learner's latest command that may change something. */
+  private get lastChange(): LoggedCommand | undefined {
+    return this.store.session.file.commands.findLast(({ command }) => mayChange(command));
+  }
+
+  /** Whether that is an Apply which hasn't succeeded, and has written nothing. */
+  private get isRefused(): boolean {
+    const last = this.lastChange;
+    const writtenUs = this.store.world.userWrites.at(-1)?.atUs ?? -1;
+    return last !== undefined && isApply(last) && last.exitCode !== 0 && writtenUs <= last.atUs;
   }
 
   /** Whether the learner has given or undone a command that may change something, or such a command has ended. */
@@ -172,31 +194,55 @@ export class TaskTests {
     const session = copyOf(this.store, this.store.playback.getState().nowUs);
     const setting = { values, startUs: lesson.session.playheadUs };
     const { tests } = lesson.steps[index]!;
+    // The conditions can come true by themselves, and nobody expects the tests to pass before they have done anything.
+    const isNews = this.isAsked || playthrough.visits.at(-1)!.acted;
+    this.playback.follow(session);
     let results: readonly TestResult[] = [];
     while (results.length < tests.length) {
       if (this.state.running !== results.length) this.show({ session, results, running: results.length });
       const outcome = await this.runner.run({ session, test: tests[results.length]!, setting });
       if (run !== this.runs) return;
       if (!('result' in outcome)) return this.show({ results: [], hasCrashed: true });
-      if (outcome.result.result) results = [...results, outcome.result.result];
+      const { result } = outcome.result;
+      if (result?.failure && isNews && !results.some(({ failure }) => failure))
+        this.playFailure(playthrough, results.length, { session, result });
+      if (result) results = [...results, result];
     }
-    this.show({ session, results });
+    const hasFailed = results.some(({ failure }) => failure);
+    const fixed = hasFailed ? undefined : await this.runUnchanged(playthrough).firstFailure();
+    if (run !== this.runs) return;
+    if (fixed) this.play(playthrough, fixed.index, { session, result: results[fixed.index]! }, fixed.before);
+    this.show(isNews || !hasFailed ? { session, results } : { results: [] });
     playthrough.recordTests({ atUs: session.playheadUs, results });
     // The tests have used up the copies.
     this.prepareAtMs = 0;
     this.onResults();
   }
 
-  private async prepare(copies: number): Promise<void> {
+  /** A learner who is editing again keeps their own cluster, and so does one whose next command fails in the same way. */
+  private playFailure(playthrough: Playthrough, index: number, yours: TestedSession): void {
+    const failure = `${index} ${yours.result.failure!.at}`;
+    const isExpected = this.isAsked || (this.lastChange !== undefined && isApply(this.lastChange));
+    if (!this.player.getState().apply && (isExpected || failure !== this.playedFailure))
+      this.play(playthrough, index, yours);
+    this.playedFailure = failure;
+  }
+
+  private async prepare(playthrough: Playthrough, copies: number): Promise<void> {
     this.prepareAtMs = Infinity;
     const { runs } = this;
     // A command that isn't logged yet has the present as its provisional time.
     const session = copyOf(this.store, this.store.playback.getState().nowUs - 1);
+    // The learner may still select a test of the latest run.
+    this.playback.follow((!this.state.isOutdated && this.state.session) || session);
     let outcome = await this.runner.run({ session, copies });
     while ('result' in outcome && !outcome.result.isFinished && runs === this.runs)
       outcome = await this.runner.run({ session, copies });
     // After a crash, the next run of the tests tries again and tells the learner.
     if ('result' in outcome) this.prepareAtMs = performance.now() + PREPARE_MS;
+    if (runs !== this.runs || this.player.getState().watched) return;
+    const fixed = await this.runUnchanged(playthrough).firstFailure();
+    if (fixed && runs === this.runs && !this.player.getState().watched) this.playback.open('before', fixed.before);
   }
 
   private get state(): TestsState {
