@@ -167,7 +167,8 @@ function RequestPicture({ request, recent, snapshot, room }: RequestPictureProps
     const go = (next: number | undefined): void => setStep({ id: request.id, at: next });
     const peers = peersOf(journey, recent, snapshot);
     const subject = `${request.by} ${subjectOf(request)}`;
-    return requestFigure({ world: snapshot.world, journey, peers, stepper: { at, go } }, subject);
+    const stepper = { at, go, isRecording: snapshot.period !== undefined };
+    return requestFigure({ world: snapshot.world, journey, peers, stepper }, subject);
   }, [request, journey, recent, snapshot, at]);
   return <FittedPicture figure={figure} room={room} />;
 }

@@ -14,6 +14,8 @@ import { legStyle, MARGIN } from './place-path.ts';
 export interface Stepper {
   readonly at: number | undefined;
   readonly go: (at: number | undefined) => void;
+  /** A recording has its own clock, so it gets no buttons for the steps. */
+  readonly isRecording?: boolean;
 }
 
 const BUTTON_WIDTH = 26;
@@ -35,7 +37,7 @@ export function drawNumber(sheet: Sheet, { x, y }: Point, at: number, isCurrent:
 export function drawTitle(
   sheet: Sheet,
   { title, origin, outcome, steps }: Journey,
-  { at, go }: Stepper,
+  { at, go, isRecording }: Stepper,
   size: 13 | 15,
 ): number {
   const t = translate('networkView');
@@ -46,6 +48,7 @@ export function drawTitle(
   drawBadge(sheet, outcome.label, outcome.tone, { x, y: 3 });
   if (sheet.widthOf(origin) < right - x - badge - 12) sheet.text(origin, { x: x + badge + 8, y: 5, paint: 'ink-soft' });
   sheet.say(`${title}, ${origin}: ${outcome.label}.`);
+  if (isRecording) return 30;
   const last = steps.length - 1;
   const arrows = [
     { name: t('previous'), icon: ChevronLeft, to: at === undefined ? last : at > 0 ? at - 1 : undefined },

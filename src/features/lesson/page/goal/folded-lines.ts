@@ -27,11 +27,13 @@ function linesOf(text: string): Line[] {
 /**
  * The ranges of a manifest to fold. What stays is `kind`, the named fields, the lines that `original` doesn't have,
  * an empty last line, and the lines that contain any of these. With several objects, their names stay too. A short
- * `original` isn't folded.
+ * `original` isn't folded, and neither is a text without any of the fields.
  */
 export function foldedRanges(text: string, fields: readonly string[] | undefined, original: string): Range[] {
   if (!fields || original.split('\n').length <= SHORT_LINES || text.split('\n').length > MAX_LINES) return [];
   const lines = linesOf(text);
+  const isNamed = ({ path }: Line): boolean => fields.some((field) => path.includes(`.${field}.`));
+  if (!lines.some(isNamed)) return [];
   const edited = editedLines(text, original);
   const hasSeveral = /^---/m.test(text);
   const isShown = lines.map(
@@ -41,7 +43,7 @@ export function foldedRanges(text: string, fields: readonly string[] | undefined
       /^(kind:|---|\s*#)/.test(line.text) ||
       (hasSeveral && (line.path === '.metadata.name.' || line.text.startsWith('metadata:'))) ||
       edited[at] ||
-      fields.some((field) => line.path.includes(`.${field}.`)),
+      isNamed(line),
   );
   let depth = 0;
   for (let at = lines.length - 1; at >= 0; at--) {

@@ -222,9 +222,9 @@ export class TaskTests {
   /** A learner who is editing again keeps their own cluster, and so does one whose next command fails in the same way. */
   private playFailure(playthrough: Playthrough, index: number, yours: TestedSession): void {
     const failure = `${index} ${yours.result.failure!.at}`;
-    const isExpected = this.isAsked || (this.lastChange !== undefined && isApply(this.lastChange));
-    if (!this.player.getState().apply && (isExpected || failure !== this.playedFailure))
-      this.play(playthrough, index, yours);
+    const wasApplied = this.lastChange !== undefined && isApply(this.lastChange);
+    const isWanted = wasApplied ? !this.player.getState().apply : failure !== this.playedFailure;
+    if (isWanted || this.isAsked) this.play(playthrough, index, yours);
     this.playedFailure = failure;
   }
 

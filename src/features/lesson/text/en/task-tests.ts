@@ -162,7 +162,7 @@ export const taskTests = {
     tolerated_one: 'Passed, with {{count}} failed request',
     tolerated_other: 'Passed, with {{count}} failed requests',
     peak: '`{{field}}` went up to {{value}}',
-    after: 'After {{time}}',
-    late: 'Still not after {{time}}',
+    after: 'Done after {{time}}',
+    late: 'Still not done after {{time}}',
   },
 } as const;
