@@ -10,6 +10,7 @@ import { indentedPaste } from '../../../../app/panels/editor/indentation.ts';
 import type { FieldPlace } from '../../../../app/panels/editor/place.ts';
 import { useManifest } from '../../../../app/panels/editor/useManifest.ts';
 import { YamlEditor } from '../../../../app/panels/editor/YamlEditor.tsx';
+import { store } from '../../../../app/state/index.ts';
 import { watchSize } from '../../../../app/ui/watch-size.ts';
 import { applySummary } from '../../logic/manifest/apply-summary.ts';
 import { editedLines } from '../../logic/manifest/edited-lines.ts';
@@ -123,7 +124,8 @@ export function GoalEditor({ player, manifest, hint, showsSolution }: GoalEditor
   };
   const edit = (next: string): void => {
     // The editor also reports the text that it was given.
-    if (next !== draft.state.getState().text) player.state.setState({ watched: undefined });
+    if (next !== draft.state.getState().text)
+      player.state.setState({ watched: undefined, editedAfter: store().session.file.commands.length });
     draft.edit(next);
   };
   const overwritten = [...new Set([...conflicts, ...drift])];

@@ -65,6 +65,8 @@ export interface PlayerState {
   readonly conditions: Judgment['conditions'];
   readonly tests: TestsState;
   readonly watched: Watched | undefined;
+  /** How many commands the log had when the learner last typed in a goal's editor. */
+  readonly editedAfter?: number | undefined;
   /** The latest step is a goal that the learner has reached. */
   readonly isSolved: boolean;
   /** Applies the goal's manifest, if that differs from the cluster. */
@@ -89,7 +91,7 @@ export const stepStart = {
 } as const;
 
 /** The part that stays while the learner looks back at earlier steps. */
-export const taskStart = { conditions: [], tests: { results: [] }, isSolved: false } as const;
+export const taskStart = { conditions: [], tests: { results: [] }, isSolved: false, editedAfter: undefined } as const;
 
 export const initialState: PlayerState = {
   ...stepStart,

@@ -1,6 +1,5 @@
 import { Circle, CircleCheck, CircleX, LoaderCircle, Play } from 'lucide-react';
-import type { ReactNode } from 'react';
-import { useStore } from 'zustand';
+import { createStore, useStore } from 'zustand';
 import { type Block, type RichText } from '../../../../app/guide/document/model.ts';
 import { GlossaryContext, Text } from '../../../../app/guide/document/Text.tsx';
 import { translate, useLanguage, useTexts } from '../../../../app/i18n/index.ts';
@@ -8,7 +7,7 @@ import type { Judgment } from '../../logic/playthrough.ts';
 import { textAt } from '../guide/document.ts';
 import type { PlayerState } from '../player/player-state.ts';
 import type { Player } from '../player/player.ts';
-import { FailedTest } from './FailedTest.tsx';
+import { TestFailureView } from './FailedTest.tsx';
 import type { TestClock } from './test-clock.ts';
 import './task-tests.css';
 
@@ -18,31 +17,36 @@ type RowState = keyof typeof icons;
 interface RowProps {
   readonly state: RowState;
   readonly text: RichText;
+  readonly onWatch?: (() => void) | undefined;
+  /** Of the test on the stage. Until that has ended, the row fills up instead of showing its state. */
+  readonly clock?: TestClock | undefined;
 }
 
-function Row({ state, text, children }: RowProps & { readonly children?: ReactNode }) {
+const ended = createStore(() => ({ share: 1, hasEnded: true }));
+
+function Row({ state: final, text, onWatch, clock }: RowProps) {
   const { t } = useTexts('taskTests');
+  const percent = useStore(clock?.state ?? ended, (now) => (now.hasEnded ? undefined : Math.floor(100 * now.share)));
+  const state = percent === undefined ? final : 'checking';
   const StateIcon = icons[state];
+  const label = (
+    <span>
+      <Text text={text} />
+    </span>
+  );
   return (
     <li data-state={state}>
       <StateIcon role="img" aria-label={t(`states.${state}`)} />
-      {children ?? (
-        <span>
-          <Text text={text} />
-        </span>
+      {onWatch ? (
+        <button type="button" title={t('watch')} aria-pressed={clock !== undefined} onClick={onWatch}>
+          {label}
+          <Play aria-hidden />
+        </button>
+      ) : (
+        label
       )}
-    </li>
-  );
-}
-
-/** While its test first plays, a row fills up, and then gets its verdict. */
-function PlayedRow({ clock, state, ...props }: RowProps & { readonly clock: TestClock; readonly children: ReactNode }) {
-  const percent = useStore(clock.state, ({ share, hasEnded }) => (hasEnded ? undefined : Math.floor(100 * share)));
-  return (
-    <Row {...props} state={percent === undefined ? state : 'checking'}>
-      {props.children}
       {percent !== undefined && <i className="checklist__played" style={{ width: `${percent}%` }} />}
-    </Row>
+    </li>
   );
 }
 
@@ -89,27 +93,15 @@ function Checklist({ player, isDone }: { readonly player: Player; readonly isDon
                 />
               ),
           )}
-          {text.step.tests.map(({ name }, index) => {
-            const row = { text: text.inline(name), state: shown(testState(state, index)) };
-            const isWatched = watched?.index === index;
-            const button = canWatch && tests.results[index] && (
-              <button type="button" title={t('watch')} aria-pressed={isWatched} onClick={() => player.watch(index)}>
-                <span>
-                  <Text text={row.text} />
-                </span>
-                <Play aria-hidden />
-              </button>
-            );
-            return isWatched && button ? (
-              <PlayedRow key={index} {...row} clock={watched.clock}>
-                {button}
-              </PlayedRow>
-            ) : (
-              <Row key={index} {...row}>
-                {button || undefined}
-              </Row>
-            );
-          })}
+          {text.step.tests.map(({ name }, index) => (
+            <Row
+              key={index}
+              text={text.inline(name)}
+              state={shown(testState(state, index))}
+              onWatch={canWatch && tests.results[index] ? () => player.watch(index) : undefined}
+              clock={watched?.index === index ? watched.clock : undefined}
+            />
+          ))}
         </ul>
         <p className="visually-hidden" role="status">
           {tests.running !== undefined && t('running', { current: tests.running + 1, total })}
@@ -125,16 +117,17 @@ export const checklistBlock = (player: Player, isDone: boolean): Block => ({
   content: <Checklist player={player} isDone={isDone} />,
 });
 
-/** The first failed test. */
-export function failureBlock(player: Player): Block | undefined {
-  const { results, isOutdated } = player.state.getState().tests;
-  const index = results.findIndex(({ failure }) => failure);
+/** Why the test on the stage failed, or else the first one that did. */
+export function failureBlock({ lesson, state }: Player): Block | undefined {
+  const { at, tests, watched } = state.getState();
+  const { results, isOutdated } = tests;
+  const index = watched && results[watched.index]?.failure ? watched.index : results.findIndex((one) => one.failure);
   const failure = results[index]?.failure;
-  if (!failure || isUndecided(player.state.getState())) return undefined;
+  if (!failure || isUndecided(state.getState())) return undefined;
   const content = (
     <div>
       {isOutdated && <p className="checklist__outdated">{translate('taskTests')('outdated')}</p>}
-      <FailedTest player={player} index={index} failure={failure} />
+      <TestFailureView lesson={lesson} at={at} index={index} failure={failure} />
     </div>
   );
   return { kind: 'figure', content };

@@ -3,27 +3,17 @@ import { useLanguage, useTexts } from '../../../../app/i18n/index.ts';
 import type { Inline } from '../../../../protocol/text/rich-text.ts';
 import type { TestFailure } from '../../logic/task-tests/result.ts';
 import type { LoadedLesson } from '../course/load.ts';
-import type { Player } from '../player/player.ts';
 import { FilledText } from '../guide/text.ts';
 import { explain, type Explanation } from './explain.ts';
 import { messageOf } from './sentence.ts';
 import './failed-test.css';
 
-interface FailedTestProps {
-  readonly player: Player;
-  /** The position of the test in the current step. */
+interface TestFailureProps {
+  readonly lesson: LoadedLesson;
+  /** The index of the step, and the position of the test in it. */
+  readonly at: number;
   readonly index: number;
   readonly failure: TestFailure;
-}
-
-export const FailedTest = ({ player, ...props }: FailedTestProps) => (
-  <TestFailureView lesson={player.lesson} at={player.state.getState().at} {...props} />
-);
-
-interface TestFailureProps extends Omit<FailedTestProps, 'player'> {
-  readonly lesson: LoadedLesson;
-  /** The index of the step. */
-  readonly at: number;
 }
 
 /** Why one of a step's tests failed. */

@@ -1,9 +1,9 @@
-import { useEffect, useLayoutEffect, useRef, useState, type RefObject } from 'react';
+import { useEffect, useLayoutEffect, useRef, useState } from 'react';
 import { useStore } from 'zustand';
 import { useLanguage, useTexts } from '../../../../app/i18n/index.ts';
+import { useStageSize } from '../../../../app/kit/look/useStageSize.ts';
 import { navigate, pageState, store } from '../../../../app/state/index.ts';
 import { Button, Icon, usePageClass } from '../../../../app/ui/index.ts';
-import { afterResize } from '../../../../app/ui/watch-size.ts';
 import { ViewSelect } from '../../../../app/views/ViewSelect.tsx';
 import type { TaskTest } from '../../logic/schema.ts';
 import { activePlayer } from '../player/active-player.ts';
@@ -40,15 +40,6 @@ function useRoomFor({ view: name }: TaskTest, hasFailed: boolean): void {
   }, [name]);
 }
 
-function useSize(element: RefObject<HTMLElement | null>) {
-  const [size, setSize] = useState<{ readonly width: number; readonly height: number }>();
-  useEffect(() => {
-    const box = element.current!;
-    return afterResize(box, () => setSize({ width: box.clientWidth, height: box.clientHeight }));
-  }, [element]);
-  return size;
-}
-
 function WatchedTest({ player, watched }: { readonly player: Player; readonly watched: Watched }) {
   const { t } = useTexts('taskTests');
   const { at } = player.state.getState();
@@ -57,7 +48,7 @@ function WatchedTest({ player, watched }: { readonly player: Player; readonly wa
   const view = useStore(store().view, ({ name }) => name);
   const isLarge = useStore(pageState, ({ presenting }) => presenting);
   const section = useRef<HTMLElement>(null);
-  const size = useSize(section);
+  const size = useStageSize(section);
   const [chosen, choose] = useState<Side>('yours');
   usePageClass('shows-test');
   useRoomFor(player.lesson.steps[at]!.tests[index]!, runs.at(-1)!.result.failure !== undefined);

@@ -1,9 +1,5 @@
+import type { Size } from '../../../../app/kit/look/geometry.ts';
 import type { ViewName } from '../../../../protocol/teaching/views.ts';
-
-interface Size {
-  readonly width: number;
-  readonly height: number;
-}
 
 /** The least room in CSS pixels for a run that is above another, and for one that is beside it. */
 const ROW: Size = { width: 600, height: 300 };

@@ -1,12 +1,7 @@
 import type { Store } from '../../../../app/state/index.ts';
-import { Interrupted } from '../../../../app/state/session/index.ts';
 import { isPrefix } from '../../../../app/state/time/branches.ts';
 import { when, whenLoaded } from '../../../../app/state/time/waiting.ts';
 import type { SessionFile } from '../../../../protocol/index.ts';
-
-function unlessInterrupted(error: unknown): void {
-  if (!(error instanceof Interrupted)) throw error;
-}
 
 /**
  * A copy of a cluster that the stage can draw, on a host of its own. A new one replays the whole session, which takes
@@ -39,7 +34,8 @@ export class ShownCopy {
     this.arrival = this.arrival.then(async () => {
       for (const { atUs, command } of [...added, ...stops].sort((one, other) => one.atUs - other.atUs)) {
         await this.reach(atUs);
-        if (command) this.store.session.command(command).catch(unlessInterrupted);
+        // It's rejected if the copy is closed before it ends.
+        if (command) this.store.session.command(command).catch(() => undefined);
       }
     });
     return true;

@@ -53,9 +53,9 @@ export class TaskTests {
   private readonly runner: JobRunner<TestRequest, TestReply>;
   private readonly playback: TestPlayback;
   private unchanged: UnchangedRuns | undefined;
-  /** The test and the step of the failure that played last. It doesn't play again after every command. */
+  /** The latest failure: its test, its step, and the Apply that it followed. */
   private playedFailure = '';
-  /** The learner has pressed Check since their last change. */
+  /** The learner has pressed Check, and the tests haven't ended since. */
   private isAsked = false;
   /** Counts the runs that were started or given up. A result of an earlier one is ignored. */
   private runs = 0;
@@ -107,22 +107,12 @@ export class TaskTests {
     const { session, results } = this.state;
     const before = results[index]?.failure ? undefined : await this.runUnchanged(playthrough).runs[index];
     if (session && results[index] && this.state.session === session)
-      this.play(playthrough, index, { session, result: results[index] }, before, false);
-  }
-
-  private play(
-    { lesson, index: at }: Playthrough,
-    index: number,
-    yours: TestedSession,
-    before?: TestedSession,
-    holdsVerdict = true,
-  ): void {
-    const { tests } = lesson.steps[at]!;
-    const { waiting, at: shown } = this.player.getState();
-    if (waiting !== 'no' || shown !== at) return;
-    // The learner may select another test next.
-    const onEnd = (): void => void (tests.length > 1 && this.playback.follow(yours.session));
-    this.playback.play({ index, test: tests[index]!, holdsVerdict }, yours, before, onEnd);
+      this.playback.play(playthrough, {
+        index,
+        yours: { session, result: results[index] },
+        before,
+        holdsVerdict: false,
+      });
   }
 
   /** Starts the runs without the learner's changes, once in a step. Only a goal has any. */
@@ -211,20 +201,26 @@ export class TaskTests {
     const hasFailed = results.some(({ failure }) => failure);
     const fixed = hasFailed ? undefined : await this.runUnchanged(playthrough).firstFailure();
     if (run !== this.runs) return;
-    if (fixed) this.play(playthrough, fixed.index, { session, result: results[fixed.index]! }, fixed.before);
+    if (fixed)
+      this.playback.play(playthrough, {
+        ...fixed,
+        yours: { session, result: results[fixed.index]! },
+        holdsVerdict: true,
+      });
     this.show(isNews || !hasFailed ? { session, results } : { results: [] });
     playthrough.recordTests({ atUs: session.playheadUs, results });
     // The tests have used up the copies.
-    this.prepareAtMs = 0;
+    [this.prepareAtMs, this.isAsked] = [0, false];
     this.onResults();
   }
 
   /** A learner who is editing again keeps their own cluster, and so does one whose next command fails in the same way. */
   private playFailure(playthrough: Playthrough, index: number, yours: TestedSession): void {
-    const failure = `${index} ${yours.result.failure!.at}`;
-    const wasApplied = this.lastChange !== undefined && isApply(this.lastChange);
-    const isWanted = wasApplied ? !this.player.getState().apply : failure !== this.playedFailure;
-    if (isWanted || this.isAsked) this.play(playthrough, index, yours);
+    const last = this.lastChange;
+    const failure = [index, yours.result.failure!.at, last && isApply(last) && last.atUs].join();
+    const isEditing = this.player.getState().editedAfter === this.store.session.file.commands.length;
+    if (this.isAsked || (failure !== this.playedFailure && !isEditing))
+      this.playback.play(playthrough, { index, yours, holdsVerdict: true });
     this.playedFailure = failure;
   }
 

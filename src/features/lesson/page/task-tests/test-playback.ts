@@ -1,10 +1,10 @@
 import type { StoreApi } from 'zustand/vanilla';
 import type { Store } from '../../../../app/state/index.ts';
 import type { SessionFile } from '../../../../protocol/index.ts';
-import type { TaskTest } from '../../logic/schema.ts';
+import type { Playthrough } from '../../logic/playthrough.ts';
 import { untilFailure, untilSuccess } from '../../logic/task-tests/measurement.ts';
 import type { TestResult } from '../../logic/task-tests/result.ts';
-import type { PlayerState, Side, WatchedRun } from '../player/player-state.ts';
+import type { PlayerState, Side, Watched, WatchedRun } from '../player/player-state.ts';
 import { ShownCopy } from './shown-copy.ts';
 import { TestClock } from './test-clock.ts';
 
@@ -12,6 +12,11 @@ import { TestClock } from './test-clock.ts';
 export interface TestedSession {
   readonly session: SessionFile;
   readonly result: TestResult;
+}
+
+interface Played extends Pick<Watched, 'index' | 'holdsVerdict'> {
+  readonly yours: TestedSession;
+  readonly before?: TestedSession | undefined;
 }
 
 /** How often the state of a copy's processes is recorded during a test, apart from the ends of its steps. */
@@ -46,47 +51,39 @@ export class TestPlayback {
     if (standby) this.standby = undefined;
     const copy = standby ?? new ShownCopy(this.store, session);
     const { fromUs, endUs, steps, commands } = result;
-    const samplesUs = Array.from(
-      { length: SAMPLES },
-      (_, at) => fromUs + Math.floor(((endUs - fromUs) * at) / SAMPLES),
-    );
-    copy.runOn({ ...session, commands: [...session.commands, ...commands], playheadUs: endUs }, [
-      ...samplesUs,
-      ...steps.map((step) => step.endUs - 1),
-    ]);
+    const stopsUs = steps.map((step) => step.endUs - 1);
+    for (let at = 0; at < SAMPLES; at++) stopsUs.push(fromUs + Math.floor(((endUs - fromUs) * at) / SAMPLES));
+    copy.runOn({ ...session, commands: [...session.commands, ...commands], playheadUs: endUs }, stopsUs);
     this.opened.set(side, { result, copy });
     return copy.store;
   }
 
   /**
-   * Plays a test, beside its run `before` the learner's change if the change fixed it. `onEnd` is called when it first
-   * reaches its end.
+   * Plays one of the latest step's tests, beside its run `before` the learner's change if the change fixed it. Does
+   * nothing if the learner has left that step.
    */
-  play(
-    { index, test, holdsVerdict }: { readonly index: number; readonly test: TaskTest; readonly holdsVerdict: boolean },
-    yours: TestedSession,
-    before: TestedSession | undefined,
-    onEnd: () => void,
-  ): void {
+  play({ lesson, index: at }: Playthrough, { index, yours, before, holdsVerdict }: Played): void {
+    const { waiting, at: shown } = this.player.getState();
+    if (waiting !== 'no' || shown !== at) return;
+    const { tests } = lesson.steps[at]!;
     const runOf = (side: Side, tested: TestedSession, result = tested.result): WatchedRun => ({
       side,
       result,
       open: () => this.open(side, tested),
     });
+    const test = tests[index]!;
+    const telling = () => (before ? untilSuccess(test, before.result, yours.result) : untilFailure(test, yours.result));
     // A test that the learner has selected plays whole.
-    const part = !holdsVerdict
-      ? yours.result
-      : before
-        ? untilSuccess(test, before.result, yours.result)
-        : untilFailure(test, yours.result);
-    const runs = [...(before?.result.failure ? [runOf('before', before)] : []), runOf('yours', yours, part)];
+    const runs = [runOf('yours', yours, holdsVerdict ? telling() : yours.result)];
+    if (before?.result.failure) runs.unshift(runOf('before', before));
     const clock = new TestClock(runs.map(({ result }) => result).reverse());
     const stop = clock.state.subscribe(({ hasEnded }) => {
       const { watched } = this.player.getState();
       if (!hasEnded || watched?.clock !== clock) return;
       stop();
       this.player.setState({ watched: { ...watched, holdsVerdict: false } });
-      onEnd();
+      // The learner may select another test next.
+      if (tests.length > 1) this.follow(yours.session);
     });
     this.open('yours', yours);
     this.player.setState({ watched: { index, runs, clock, holdsVerdict } });
