@@ -1,7 +1,9 @@
-// Prints as JSON how many ms the built page takes to open a link to each lesson's last step, or to skip each wait.
-// Usage: bench-waits.ts links|skips [LESSON…]
+// Prints as JSON how many ms the built page takes to open a link to each lesson's last step, to skip each wait, or to
+// start playing a goal's test.
+// Usage: bench-waits.ts links|skips|goals [LESSON…]
 import type { Page } from 'playwright-core';
 import { dist } from '../../../../scripts/fresh-build.mjs';
+import { perform } from '../../../../scripts/lesson-storyboard/perform.ts';
 import { playLesson } from '../../../../scripts/lesson-storyboard/play-lesson.ts';
 import type { Storyboard } from '../../../../scripts/lesson-storyboard/storyboard.ts';
 import { launchBrowser } from '../../../../tests/browser/shared-browser.ts';
@@ -10,6 +12,8 @@ import { newContext, visit } from '../../../../tests/browser/visit.ts';
 import { lessonAt, lessonPaths } from '../../../../tests/harness/lessons.ts';
 import { serveFolder } from '../../../hosts/node/static-server.ts';
 import type { Lesson } from '../logic/lesson.ts';
+import { fillAll } from '../logic/values.ts';
+import type { LessonPlace } from '../page/progress/place.ts';
 
 type Times = Record<string, number>;
 
@@ -31,6 +35,7 @@ function recordSkips(): void {
     (JSON.parse(sessionStorage.getItem('kubeglass.lesson')!) as { visits: unknown[] }).visits.length;
   const note = ({ target }: Event): void => {
     if ((target as Element).textContent !== 'Skip ahead' || pressed.has(reached())) return;
+    if (document.querySelector('.test-stage')) return;
     pressed.add(reached());
     const [index, startMs] = [reached(), performance.now()];
     const timer = setInterval(() => {
@@ -51,6 +56,23 @@ async function timeSkips(page: Page, lesson: Lesson): Promise<Times> {
   return Object.fromEntries(skips.map(([index, ms]) => [`${lesson.id}/${lesson.steps[index]!.id}`, ms]));
 }
 
+/** From the end of the solution's last command until a test plays, after ten seconds of reading the task. */
+async function timeGoal(page: Page, { id, steps }: Lesson): Promise<Times> {
+  const step = steps.findLast(({ tests, manifest }) => tests.length > 0 && manifest);
+  if (!step) return {};
+  await page.evaluate(`location.hash = '#step=${step.id}&lesson=${id}'`);
+  await page.locator('.goal-manifest').waitFor();
+  await page.waitForTimeout(10_000);
+  const place = JSON.parse(await page.evaluate<string>("sessionStorage.getItem('kubeglass.lesson')")) as LessonPlace;
+  await perform(page, fillAll(step.solution, place.visits.at(-1)!.values));
+  const startMs = performance.now();
+  await page.waitForFunction(
+    `document.querySelector('.test-run') && !document.querySelector('.test-run [aria-busy=true]')`,
+  );
+  return { [`${id}/${step.id}`]: performance.now() - startMs };
+}
+
+const measures = { links: timeLink, skips: timeSkips, goals: timeGoal };
 const [what, ...ids] = process.argv.slice(2);
 const lessons = lessonPaths.map(lessonAt).filter(({ id }) => ids.length === 0 || ids.includes(id));
 const [server, browser] = await Promise.all([serveFolder(dist, { basePath: '/' }), launchBrowser()]);
@@ -59,7 +81,7 @@ for (const lesson of lessons) {
   const view = { first: true, size: { width: 1280, height: 720 } };
   const { page, context } = await visit(await newContext(browser, view), view, `http://127.0.0.1:${server.port}/`);
   await isReady(page);
-  Object.assign(times, await (what === 'links' ? timeLink : timeSkips)(page, lesson));
+  Object.assign(times, await measures[what as keyof typeof measures](page, lesson));
   await context.close();
 }
 await Promise.all([browser.close(), server.close()]);

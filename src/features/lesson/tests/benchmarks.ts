@@ -18,4 +18,5 @@ function waits(name: string, target: string, ...what: string[]): Figure[] {
 export const benchmarks = {
   links: () => waits("a link to a lesson's last step, once the page's clock runs", '≤ 2,000', 'links'),
   skips: () => waits('Skip ahead', '≤ 3,000', 'skips', ...LONG_WAITS),
+  goals: () => waits("from a goal's solution until its test plays", '≤ 2,000', 'goals'),
 };

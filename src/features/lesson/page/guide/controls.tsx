@@ -171,9 +171,10 @@ function feedbackBlock(player: Player, language: Language): Block | undefined {
   const { at, feedback } = player.state.getState();
   // In a timed round, what is missing would dictate the next move.
   if (!feedback || (feedback.kind === 'unmet' && player.step!.countdown)) return undefined;
-  // A goal's first condition can hold before the learner has done anything.
+  // A goal's first condition can hold before the learner has done anything, and its tests may still fail.
+  const looksRight = player.visits[at]?.acted && player.step!.tests.length === 0;
   if (feedback.kind === 'settling')
-    return player.visits[at]?.acted ? { kind: 'feedback', tone: 'info', text: t('settling') } : undefined;
+    return looksRight ? { kind: 'feedback', tone: 'info', text: t('settling') } : undefined;
   if (feedback.kind !== 'remark') {
     const written = diagnosisOf(player, feedback.failure, language, '');
     const found = checklists.current()?.unmetCheckText(feedback.failure, written !== '', language);

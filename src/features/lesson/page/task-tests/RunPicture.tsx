@@ -83,7 +83,7 @@ function Output({ run: { result }, watched: { clock, runs } }: RunProps) {
   const lines = Math.min(MAX_LINES, Math.max(...all.map(({ output = '' }) => output.match(ROW)?.length ?? 1)));
   const command = step && describeAction(step.action!);
   return (
-    <div className="card--well test-run__output">
+    <div className="card--well test-run__output" style={step ? undefined : { visibility: 'hidden' }}>
       <code title={command}>{step && (isScript(step.action!) ? t('stage.script') : `$ ${command}`)}</code>
       <samp key={step?.fromUs} tabIndex={0} style={{ height: `${lines}lh` }}>
         {hasEnded && (step!.output || <i>{t('noOutput')}</i>)}

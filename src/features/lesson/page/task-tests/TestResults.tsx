@@ -39,6 +39,9 @@ function Outcome({
   const counted = requests.filter(({ atUs }) => playedUs >= endUs - fromUs || atUs - fromUs <= playedUs);
   const words = (): string => {
     const count = failedIn(counted);
+    // The learner's run ends at the first failure of a `keep`, so its count isn't comparable with a whole run's.
+    const wasStopped = state === 'failed' && run.side === 'yours' && failure!.at < run.result.steps.length - 1;
+    if (measured.kind === 'requests' && wasStopped) return t('result.stopped');
     if (measured.kind === 'requests')
       return t(state === 'met' && count > 0 ? 'result.tolerated' : 'result.failed', { count });
     if (state === 'checking') return t('result.running');

@@ -7,7 +7,7 @@ const COLUMN: Size = { width: 420, height: 480 };
 /** A projector's text is about this much larger. */
 const PRESENTED = 1.4;
 /** These are read from left to right, so the runs line up when one is above the other. */
-const WIDE: readonly ViewName[] = ['history', 'pod', 'queue', 'desired', 'cluster', 'dns', 'webhook'];
+const WIDE: readonly ViewName[] = ['history', 'pod', 'queue', 'desired', 'dns', 'webhook'];
 
 /** How two runs in a view share the stage. If only one fits, a switch selects it. */
 export function arrangementOf(view: ViewName, stage: Size, isPresented: boolean): 'rows' | 'columns' | 'switch' {

@@ -184,8 +184,9 @@ export class TaskTests {
     const session = copyOf(this.store, this.store.playback.getState().nowUs);
     const setting = { values, startUs: lesson.session.playheadUs };
     const { tests } = lesson.steps[index]!;
+    const { acted, passedUs } = playthrough.visits.at(-1)!;
     // The conditions can come true by themselves, and nobody expects the tests to pass before they have done anything.
-    const isNews = this.isAsked || playthrough.visits.at(-1)!.acted;
+    const isNews = this.isAsked || acted;
     this.playback.follow(session);
     let results: readonly TestResult[] = [];
     while (results.length < tests.length) {
@@ -201,12 +202,10 @@ export class TaskTests {
     const hasFailed = results.some(({ failure }) => failure);
     const fixed = hasFailed ? undefined : await this.runUnchanged(playthrough).firstFailure();
     if (run !== this.runs) return;
+    // A goal that was solved on an earlier visit says so at once.
+    const holdsVerdict = passedUs === undefined;
     if (fixed)
-      this.playback.play(playthrough, {
-        ...fixed,
-        yours: { session, result: results[fixed.index]! },
-        holdsVerdict: true,
-      });
+      this.playback.play(playthrough, { ...fixed, yours: { session, result: results[fixed.index]! }, holdsVerdict });
     this.show(isNews || !hasFailed ? { session, results } : { results: [] });
     playthrough.recordTests({ atUs: session.playheadUs, results });
     // The tests have used up the copies.

@@ -161,6 +161,7 @@ export const taskTests = {
     failed_other: '{{count}} requests failed',
     tolerated_one: 'Passed, with {{count}} failed request',
     tolerated_other: 'Passed, with {{count}} failed requests',
+    stopped: 'Stopped at the first failure',
     peak: '`{{field}}` went up to {{value}}',
     after: 'Done after {{time}}',
     late: 'Still not done after {{time}}',

@@ -163,6 +163,7 @@ export const taskTests: Translation<typeof english> = {
     failed_other: '요청 {{count}}건 실패',
     tolerated_one: '통과(요청 {{count}}건은 실패)',
     tolerated_other: '통과(요청 {{count}}건은 실패)',
+    stopped: '첫 실패에서 중단됨',
     peak: '`{{field}}` 최댓값 {{value}}',
     after: '{{time}} 만에 완료',
     late: '{{time}} 후에도 미완료',
