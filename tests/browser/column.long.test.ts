@@ -69,6 +69,9 @@ test('the terminal opens under the stage, wide enough for kubectl, and can be re
   await page.locator('.xterm.focus .xterm-rows', { hasText: '~ $' }).waitFor();
   await page.keyboard.type(`echo ${'x'.repeat(100)}\n`);
   await page.locator('.xterm-rows > div', { hasText: /^x{100}\s*$/ }).waitFor();
+  await page.keyboard.type(`echo ${'y'.repeat(200)}\n`);
+  const fullRow = page.locator('.xterm-rows > div', { hasText: /^y{101,}$/ }).first();
+  expect(await fullRow.evaluate((row) => row.scrollWidth - row.clientWidth), 'The end of a full row').toBeLessThan(2);
   await terminalRows(page).toBeGreaterThanOrEqual(7);
   const opened = await boxOf('main');
   expect(await boxOf('.drawer')).toMatchObject({ x: opened.x, y: opened.y + opened.height, width: opened.width });

@@ -66,7 +66,7 @@ export interface InsideDetail {
 function shownOf(sheet: Sheet, { containers: all, volumes: mounted, focus }: PodFacts, cards: number) {
   const ranked = [...new Set([focus, ...all])].slice(0, cards);
   const [containers, volumes] = [all.filter((one) => ranked.includes(one)), mounted.slice(0, cards - ranked.length)];
-  sheet.omit('containers', all.length - containers.length);
+  sheet.omit(containers.length > 0 ? 'containers' : 'details', all.length - containers.length);
   sheet.omit('details', mounted.length - volumes.length);
   return { containers, volumes };
 }

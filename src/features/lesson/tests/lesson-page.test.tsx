@@ -29,7 +29,7 @@ test('a wrong prediction is refuted, Back shows the earlier step, and Undo retur
   await skipTo('node-2 is marked NotReady');
   await pressInLesson('Back');
   await says('The heartbeats stop');
-  await lessonShows('The stage shows the past, as it was at this step. Next takes you back toward step 4.');
+  await lessonShows('The stage shows the past, as it was at this step. Go on to return to step 4.');
   expect(isPast(store().playback.getState())).toBe(true);
   await pressInLesson('Next');
   await says('node-2 is marked NotReady');

@@ -59,7 +59,11 @@ test.each<[string, number | undefined, string, Wanted, string]>([
 });
 
 test.each<[Test, Reading, string]>([
-  [{ users: 'a', answered: '100%' }, { count: 0, requests: { answered: 4, failed: 2 } }, '2 of 6 requests failed.'],
+  [
+    { users: 'a', answered: '100%' },
+    { count: 0, requests: { answered: 4, failed: 2 } },
+    'In the last 2 s, 2 of 6 requests failed.',
+  ],
   [
     { get: 'pods', ready: true, count: '>= 2' },
     { count: 1 },

@@ -22,8 +22,9 @@ export function TestControls({ watched, run }: { readonly watched: Watched; read
   const { fromUs, steps } = run.result;
   const { action, isChecked } = steps.findLast((step) => step.action && step.fromUs < fromUs + elapsedUs) ?? {};
   const controls = (
-    <div className="test-controls">
+    <div className="time test-controls">
       <IconButton
+        className="time__play"
         label={t(`stage.${isPlaying ? 'pause' : share === 1 ? 'again' : 'play'}`)}
         onClick={() => clock.toggle()}
       >

@@ -39,17 +39,18 @@ function Outcome({
   const counted = requests.filter(({ atUs }) => playedUs >= endUs - fromUs || atUs - fromUs <= playedUs);
   const words = (): string => {
     const count = failedIn(counted);
+    if (state === 'checking' && (measured.kind !== 'requests' || count === 0)) return t('result.running');
     // The learner's run ends at the first failure of a `keep`, so its count isn't comparable with a whole run's.
     const wasStopped = state === 'failed' && run.side === 'yours' && failure!.at < run.result.steps.length - 1;
     if (measured.kind === 'requests' && wasStopped) return t('result.stopped');
     if (measured.kind === 'requests')
       return t(state === 'met' && count > 0 ? 'result.tolerated' : 'result.failed', { count });
-    if (state === 'checking') return t('result.running');
     if (measured.kind === 'peak') return t('result.peak', measured);
     if (measured.kind === 'time') return t(failure ? 'result.late' : 'result.after', { time: formatSpan(measured.us) });
     if (measured.kind === 'output' && isAlone) return quote(measured.line);
     // The guide explains the learner's own failure, and a command's output speaks for itself.
-    if (!failure || run.side === 'yours' || measured.kind === 'output') return t(`result.verdict.${state}`);
+    if (!failure || run.side === 'yours' || measured.kind === 'output')
+      return t(`result.verdict.${failure ? 'failed' : 'met'}`);
     const text = new FilledText(player.lesson, at, language, failure.values);
     const said = text.step.tests[index]!.otherwise[failure.at];
     // The first sentence says what happened, and the others give advice.

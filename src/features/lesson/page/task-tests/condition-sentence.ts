@@ -36,12 +36,15 @@ function selectionOf({ get = '', ready, status, selector, node, where }: Test, t
   return where ? t('filter.where', { objects }) : objects;
 }
 
-function requestsSentence({ reading: { requests, count } }: Evidence, t: Translate): Sentence {
+function requestsSentence({ condition, reading: { requests, count } }: Evidence, t: Translate): Sentence {
   const failed = requests?.failed ?? count;
   if (requests?.answered === 0 && failed === 0) return fact(t('says.noRequests'));
   if (failed === 0) return fallback(t('says.noneFailed'));
   if (!requests) return fact(t('says.failed', { count }));
-  return fact(t('says.failedOf', { failed, count: failed + requests.answered }));
+  const counts = { failed, count: failed + requests.answered };
+  // Without `since`, a share is about the last seconds, while the stage counts the whole test.
+  if (condition.since !== undefined) return fact(t('says.failedOf', counts));
+  return fact(t('says.lately', { ...counts, duration: durationText(condition.for ?? '2s', t) }));
 }
 
 function countSentence({ condition, isNegated, reading: { count } }: Evidence, t: Translate): Sentence {

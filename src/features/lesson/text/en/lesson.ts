@@ -50,7 +50,7 @@ export const lesson = {
   broken: 'That changed something that has to stay as it was.',
   sleep: 'Wait for {{duration}}.',
   traffic: 'Send {{rate}} requests per second to {{name}}',
-  past: 'The stage shows the past, as it was at this step. Next takes you back toward step {{step}}.',
+  past: 'The stage shows the past, as it was at this step. Go on to return to step {{step}}.',
   predictedLater: 'Step {{step}} checks your prediction.',
   predictionResult: 'Prediction result',
   predictedRight: 'Your prediction was correct.',

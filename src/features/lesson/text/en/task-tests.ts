@@ -37,6 +37,7 @@ export const taskTests = {
     failed_other: '{{count}} requests failed.',
     failedOf_one: '{{failed}} of {{count}} request failed.',
     failedOf_other: '{{failed}} of {{count}} requests failed.',
+    lately: 'In the last {{duration}}, {{failed}} of {{count}} requests failed.',
     noneFailed: 'No request failed.',
     noRequests: 'No request was answered.',
     none: 'The check found no {{objects}}.',
@@ -163,7 +164,7 @@ export const taskTests = {
     tolerated_other: 'Passed, with {{count}} failed requests',
     stopped: 'Stopped at the first failure',
     peak: '`{{field}}` went up to {{value}}',
-    after: 'Done after {{time}}',
-    late: 'Still not done after {{time}}',
+    after: 'Passed after {{time}}',
+    late: 'Failed after {{time}}',
   },
 } as const;

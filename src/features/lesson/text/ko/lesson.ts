@@ -52,7 +52,7 @@ export const lesson: Translation<typeof english> = {
   broken: '바꾸면 안 되는 내용이 바뀌었습니다.',
   sleep: '{{duration}} 동안 기다리세요.',
   traffic: '{{name}}에 초당 {{rate}}건 요청 보내기',
-  past: '이 단계 당시의 과거 클러스터를 보고 있습니다. {{step}}단계로 돌아가려면 다음을 누르세요.',
+  past: '이 단계 당시의 과거 클러스터를 보고 있습니다. 계속 진행하면 {{step}}단계로 돌아갑니다.',
   predictedLater: '예측 결과는 {{step}}단계에서 확인합니다.',
   predictionResult: '예측 결과',
   predictedRight: '예측이 맞았습니다.',

@@ -39,6 +39,7 @@ export const taskTests: Translation<typeof english> = {
     failed_other: '요청 {{count}}건이 실패했습니다.',
     failedOf_one: '요청 {{count}}건 중 {{failed}}건이 실패했습니다.',
     failedOf_other: '요청 {{count}}건 중 {{failed}}건이 실패했습니다.',
+    lately: '마지막 {{duration}} 동안 {{count}}건 중 {{failed}}건이 실패했습니다.',
     noneFailed: '실패한 요청은 없습니다.',
     noRequests: '응답을 받은 요청이 없습니다.',
     none: '{{objects}} 오브젝트를 찾지 못했습니다.',
@@ -165,7 +166,7 @@ export const taskTests: Translation<typeof english> = {
     tolerated_other: '통과(요청 {{count}}건은 실패)',
     stopped: '첫 실패에서 중단됨',
     peak: '`{{field}}` 최댓값 {{value}}',
-    after: '{{time}} 만에 완료',
-    late: '{{time}} 후에도 미완료',
+    after: '{{time}} 만에 통과',
+    late: '{{time}} 뒤 실패',
   },
 };
