@@ -144,6 +144,6 @@ test.each([
   const { view } = await openEditor('namespace default', program, isExam);
   await userEvent.keyboard('{Escape}');
   expect(screen.getByRole('switch', { name: 'vi keys' })).toHaveProperty('checked', hasViKeys);
-  expect(view.contentDOM).toHaveTextContent('status:⋯ 1 line');
+  expect(view.contentDOM).toHaveTextContent(/status: ⋯ 1 line$/);
   expect(view.state.doc.toString()).toContain('phase: Active');
 });
