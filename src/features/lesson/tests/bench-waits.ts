@@ -67,9 +67,11 @@ async function timeGoal(page: Page, { id, steps }: Lesson): Promise<Times> {
   await perform(page, fillAll(step.solution, place.visits.at(-1)!.values));
   const startMs = performance.now();
   await page.waitForFunction(
-    `document.querySelector('.test-run') && !document.querySelector('.test-run [aria-busy=true]')`,
+    () => document.querySelector('.test-run, .goal-solved') && !document.querySelector('.test-run [aria-busy=true]'),
   );
-  return { [`${id}/${step.id}`]: performance.now() - startMs };
+  const waitedMs = performance.now() - startMs;
+  // Nothing plays if the tests also pass in the unchanged cluster.
+  return (await page.locator('.test-run').count()) > 0 ? { [`${id}/${step.id}`]: waitedMs } : {};
 }
 
 const measures = { links: timeLink, skips: timeSkips, goals: timeGoal };
