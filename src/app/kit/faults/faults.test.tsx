@@ -4,7 +4,7 @@ import { faultTypes } from '../../../protocol/commands/commands.ts';
 import { givenBefore, shop } from '../../../protocol/index.ts';
 import { loadTexts } from '../../i18n/index.ts';
 import type { Target } from '../../state/index.ts';
-import { commandText, describeFault, faultsFor, possibleFaults, repairLabel, runFault } from './index.ts';
+import { actionLabel, commandText, describeFault, faultsFor, possibleFaults, repairLabel, runFault } from './index.ts';
 import { describeTool, faultMenuItems, faultTools } from './menus.ts';
 
 const node: Target = { kind: 'object', key: 'nodes/node-1' };
@@ -79,4 +79,14 @@ test.each([
 ])('describes %s of %s', async (type, target, text) => {
   await openStore();
   expect(describeFault(type, target)).toBe(text);
+});
+
+test.each([
+  ['stop', 'control-plane/kube-apiserver', 'Stop: kube-apiserver on control-plane'],
+  ['start', 'outside/registry', 'Start: registry'],
+  ['crash-container', 'team-a/shop-1/app', 'Crash a container: shop-1'],
+  ['power-off', 'node-1, node-2', 'Power off: node-1, node-2'],
+] as const)('a button for %s names %s in words', async (fault, target, label) => {
+  await openStore();
+  expect(actionLabel({ fault, target })).toBe(label);
 });

@@ -70,7 +70,7 @@ export const repairLabel = ({ fault, target }: FaultAction): string =>
 /** A button's label for a fault or a repair, such as "Power off: node-2". Faults without a name show their command. */
 export function actionLabel({ fault, target }: FaultAction): string {
   const name = textOf(fault, 'name', { defaultValue: textOf(fault, 'repairName', { defaultValue: '' }) });
-  return name === '' ? commandText({ fault, target }) : `${name}: ${target.replace(/^default\//, '')}`;
+  return name === '' ? commandText({ fault, target }) : `${name}: ${faultTargetName(fault, target)}`;
 }
 
 /** A readable name for the target of a fault, such as "kubelet on node-2". Several targets are separated by commas. */
@@ -81,7 +81,7 @@ export function faultTargetName(type: string, targets: string, language?: Langua
     return node === 'outside' ? process : translate('faults', language)('processOn', { process, node });
   };
   const nameOf = (faults as Partial<Record<string, Fault>>)[type]?.nameOf ?? processName;
-  return targets.split(',').map(nameOf).join(', ');
+  return targets.split(/, ?/).map(nameOf).join(', ');
 }
 
 /** A sentence about a fault that happened, for the status line and the timeline: "Powered off node-2." */
