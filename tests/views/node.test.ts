@@ -68,6 +68,19 @@ describe('a node with Docker Engine', () => {
   });
 });
 
+describe('a worker without an API server', () => {
+  withCluster(workers({ count: 1 }));
+
+  test("counts a restart that the pod's status doesn't have", async () => {
+    await cluster.kubectl('kubectl run web --image=nginx:1.27');
+    await until(/web: Running\./);
+    await cluster.wait(10);
+    await cluster.run({ type: 'fault', fault: 'stop', target: 'control-plane/kube-apiserver' });
+    await cluster.run({ type: 'fault', fault: 'crash-container', target: 'default/web' });
+    await until(/web: Running, 1 restart\./);
+  });
+});
+
 describe('a worker', () => {
   withCluster(workers({ count: 1 }));
   const target = 'node-1';

@@ -30,6 +30,9 @@ function statusOf(machine: Machine, { record, containers, pull }: LocalPod): str
   const isAlive = containers.some(isUp);
   if (record?.object['status']?.reason === 'Evicted' && view!.status !== 'Evicted') return `Evicted (${view!.status})`;
   if (view?.status === 'Running' && !view.ready && isAlive) return `Running (${t('pod.unready')})`;
+  // The runtime counts restarts even while the kubelet can't report them to the API server.
+  const count = sum(containers.map(({ attempt }) => attempt));
+  if (isAlive && count > 0 && (view?.status ?? 'Running') === 'Running') return t('static.running', { count });
   if (view && (isAlive || view.tone !== 'ok')) return view.status;
   if (isAlive) return t('pod.running');
   return t(containers.length === 0 && isRunning(machine, machine.kubelet) ? 'pod.starting' : 'pod.notRunning');
