@@ -140,8 +140,12 @@ test("a Secret's values are hidden, even when a pod has an old one", async () =>
   expect(held()).toEqual([['PASSWORD •••••• current']]);
   await kubectl(`kubectl patch secret db -p '{"stringData":{"PASSWORD":"other-pass"}}'`);
   await wait(1);
-  expect(held()).toEqual([['PASSWORD •••••• old']]);
+  expect(held()).toEqual([['PASSWORD •••• (old) old']]);
+  expect(settings().entries).toMatchObject([{ value: '•••• (new)', change: { from: '•••• (old)' } }]);
   expect(JSON.stringify(config())).not.toMatch(new RegExp(`-pass|${btoa('first-')}|${btoa('other-')}`));
+  await kubectl('kubectl rollout restart deployment site');
+  await wait(15);
+  expect(held()).toEqual([['PASSWORD •••• (new) current']]);
 });
 
 test("a step can ask for a Secret's encoding, which is decoded only outside a question", () => {

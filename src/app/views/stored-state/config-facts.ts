@@ -2,6 +2,7 @@ import { memoized } from '../../../protocol/collections.ts';
 import type { ContainerContents, Excerpt, ObjectRecord } from '../../../protocol/index.ts';
 import type { ConfigReference, ConfigSource, ConfiguredContainer } from '../../../read-cluster/config-sources.ts';
 import { createdUs, objectsOf, splitObjectKey } from '../../../read-cluster/objects.ts';
+import { translate } from '../../i18n/index.ts';
 import { config } from '../../kit/attachments/config.ts';
 import { isOwnConfig, type World } from '../../state/index.ts';
 import type { Snapshot } from '../drawing/snapshot.ts';
@@ -12,6 +13,9 @@ import { containersOf, pickSubject, userPods, volumesOf } from './pods.ts';
 
 /** What a Secret's values are replaced with. No fact has the real ones. */
 const HIDDEN = '••••••';
+/** Once a key has changed, its masks say which value they stand for. */
+const maskOf = (state: Holding['state'], entry: Entry | undefined): string =>
+  entry?.change?.from === undefined || state === 'unknown' ? HIDDEN : translate('dataView')(`masked.${state}`);
 /** A container with this many recorded variables may have more. */
 const MAX_VARIABLES = 64;
 
@@ -171,11 +175,9 @@ function readerOf(subject: Subject, entries: readonly Entry[], record: ObjectRec
       [variablesOf, filesOf].flatMap((find) => find(subject, record, container, contents.get(container.name))),
     )
     .map((place): Holding => {
-      const value = place.held && subject.key.startsWith('secrets/') ? HIDDEN : place.held?.text;
-      const state = stateOf(
-        place,
-        entries.find(({ name }) => name === place.key),
-      );
+      const entry = entries.find(({ name }) => name === place.key);
+      const state = stateOf(place, entry);
+      const value = place.held && subject.key.startsWith('secrets/') ? maskOf(state, entry) : place.held?.text;
       return { kind: place.kind, name: place.name, value, state };
     })
     .filter(({ value, state }) => value !== undefined || state !== 'current');
@@ -234,16 +236,16 @@ export function configFacts(snapshot: Snapshot): ConfigFacts | undefined {
     .map((pod) => readerOf(subject, entries, pod))
     .sort((a, b) => Number(b.holdings.some(isOld)) - Number(a.holdings.some(isOld)));
   const isSecret = key.startsWith('secrets/');
-  const shown = (value: string | undefined): string | undefined => (isSecret && value !== undefined ? HIDDEN : value);
+  const shown = (value: string | undefined, mask: string) => (isSecret && value !== undefined ? mask : value);
   return {
     key,
     kind: isSecret ? 'Secret' : 'ConfigMap',
     name: splitObjectKey(key).name,
     exists: record !== undefined,
-    entries: entries.map(({ name, value, change }) => ({
-      name,
-      value: shown(value),
-      change: change && { ...change, from: shown(change.from) },
+    entries: entries.map((entry) => ({
+      name: entry.name,
+      value: shown(entry.value, maskOf('current', entry)),
+      change: entry.change && { ...entry.change, from: shown(entry.change.from, maskOf('old', entry)) },
     })),
     readers,
     isLarge: snapshot.largeCluster.exists,

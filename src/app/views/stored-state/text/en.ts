@@ -117,6 +117,7 @@ export const dataView = {
   removed: '(removed)',
   notSet: '(not set)',
   hidden: "A Secret's values are hidden.",
+  masked: { current: '•••• (new)', old: '•••• (old)' },
   noKeys: 'No keys',
   keys_one: '{{count}} key',
   keys_other: '{{count}} keys',

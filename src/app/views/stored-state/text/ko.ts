@@ -121,6 +121,7 @@ export const dataView: Translation<typeof en> = {
   removed: '(삭제됨)',
   notSet: '(없음)',
   hidden: '시크릿의 값은 표시하지 않습니다.',
+  masked: { current: '•••• (신규)', old: '•••• (이전)' },
   noKeys: '키 없음',
   keys_one: '키 {{count}}개',
   keys_other: '키 {{count}}개',
