@@ -12,7 +12,7 @@ import { dataViewTexts } from '../../src/app/views/stored-state/text/index.ts';
 import type { Drawing, Figure } from '../../src/app/views/drawing/model.ts';
 import { snapshotOf } from '../../src/app/views/drawing/snapshot.ts';
 import { workers } from '../../src/protocol/scenarios/topology.ts';
-import { itemsOf, rooms, textsOf } from '../harness/drawing.ts';
+import { fitEverywhere, itemsOf, rooms, textsOf } from '../harness/drawing.ts';
 import { fitAndOpen } from '../harness/fit-and-open.ts';
 import { startCluster } from '../harness/random-cluster.ts';
 
@@ -239,6 +239,19 @@ test("a bare pod's manifest stands beside its stored object and the running pod"
   await kubectl('kubectl annotate pod hello --overwrite kubectl.kubernetes.io/last-applied-configuration=1');
   expect(said('hello')[0]).toBe(`Manifest: ${fields}`);
   expect(figureOf('deployments/default/drift').subject).toBe('deployments/default/drift');
+});
+
+test('a step that names two pods draws them alike, each under its own key', () => {
+  const shown = ['etcd/keys', 'pod/hello', 'pod/waiting'];
+  const figure = desiredViewFigure({ ...snapshotOf(store), subjects: ['pods/default/waiting'], shown })!;
+  for (const room of Object.values(rooms)) {
+    const drawing = fitEverywhere(figure, room);
+    const keys = itemsOf(drawing, 'thing').filter(({ name }) => name.startsWith('/registry'));
+    const texts = keys.map(({ children }) => textsOf({ items: children }).join(''));
+    expect(texts.toSorted()).toEqual(['/registry/pods/default/hello', '/registry/pods/default/waiting']);
+    const [first, second] = itemsOf(drawing, 'pod').map(({ y, width, height }) => ({ y, width, height }));
+    expect(first).toEqual(second);
+  }
 });
 
 test("three pods with a variable fit above the terminal and the users' requests", async () => {

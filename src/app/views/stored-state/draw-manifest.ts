@@ -1,17 +1,19 @@
+import type { ObjectRecord } from '../../../protocol/index.ts';
+import { keyOf } from '../../../read-cluster/objects.ts';
 import { podStatusOf } from '../../../read-cluster/pod-status.ts';
 import { nodeNameOf } from '../../../read-cluster/pods.ts';
 import { translate } from '../../i18n/index.ts';
 import { gridCell, inset } from '../../kit/look/geometry.ts';
 import type { World } from '../../state/index.ts';
 import type { Figure, Level, Rect } from '../drawing/model.ts';
-import { across, ARROW, CARD, drawComponent, drawPod, HEADER_HEIGHT, NOTE } from '../drawing/parts.ts';
+import { across, ARROW, CARD, down, drawComponent, drawPod, HEADER_HEIGHT, NOTE } from '../drawing/parts.ts';
 import { objectTarget } from '../drawing/values.ts';
 import { onSheet, type Sheet } from '../drawing/sheet.ts';
 import { drawHost, drawOpenPod, podTitleHeight } from './draw-parts.ts';
 import type { ManifestFacts, YamlLine } from './manifest-facts.ts';
 
 const [TITLE_HEIGHT, LID, GAP, LINE, LINK] = [40, 26, 8, 17, 28];
-const [TILE_WIDTH, TILE_PITCH, CONTAINER_PITCH] = [96, 28, 42];
+const [TILE_WIDTH, TILE_PITCH, CONTAINER_PITCH, KEY_WIDTH] = [96, 28, 42, 150];
 
 /** Draws a column's heading, and returns the rest of its box. */
 function drawHeading(sheet: Sheet, title: string, note: string, box: Rect): Rect {
@@ -75,22 +77,21 @@ function drawArrow(sheet: Sheet, { x, y, width }: Rect, isDone: boolean): void {
   sheet.line(points, { ...ARROW, stroke: isDone ? 'ink-soft' : 'ink-faint', dashed: !isDone });
 }
 
-const containersOf = ({ pod }: ManifestFacts): readonly { readonly name: string; readonly image: string }[] =>
+const containersOf = (pod: ObjectRecord): readonly { readonly name: string; readonly image: string }[] =>
   pod.object['spec'].containers;
 
 const nodeHeight = (containers: number, width: number): number =>
   HEADER_HEIGHT + 2 * GAP + podTitleHeight(width - 2 * GAP) + containers * CONTAINER_PITCH + 4;
 
 /** Draws the pod on its node. A container that isn't running is an outline. */
-function drawOnNode(sheet: Sheet, world: World, facts: ManifestFacts, box: Rect): void {
-  const { pod } = facts;
+function drawOnNode(sheet: Sheet, world: World, pod: ObjectRecord, box: Rect): void {
   const node = nodeNameOf(pod);
   drawHost(sheet, world, node, box, node || translate('dataView')('manifest.noNode'));
   const inner = inset({ ...box, y: box.y + HEADER_HEIGHT, height: box.height - HEADER_HEIGHT }, GAP);
   const statuses: readonly { readonly name: string; readonly state?: { readonly running?: object } }[] =
     pod.object['status']?.containerStatuses ?? [];
   const draw = (): void =>
-    containersOf(facts).forEach(({ name, image }, at) => {
+    containersOf(pod).forEach(({ name, image }, at) => {
       const y = inner.y + podTitleHeight(inner.width) + at * CONTAINER_PITCH;
       const card = { x: inner.x + GAP, y, width: inner.width - 2 * GAP, height: CONTAINER_PITCH - 4 };
       const runs = statuses.some((status) => status.name === name && status.state?.running);
@@ -108,6 +109,9 @@ function drawTiles(sheet: Sheet, world: World, pods: ManifestFacts['others'], { 
   pods.forEach((pod, at) => drawPod(sheet, world, pod, gridCell(first, columns, 4, at)));
 }
 
+const describe = (pod: ObjectRecord): string =>
+  `${pod.object.metadata.name}: ${podStatusOf(pod).status}, ${nodeNameOf(pod) || translate('dataView')('manifest.noNode')}`;
+
 function drawManifest(sheet: Sheet, world: World, facts: ManifestFacts, isNarrow: boolean): void {
   const t = translate('dataView');
   const { room } = sheet;
@@ -120,20 +124,41 @@ function drawManifest(sheet: Sheet, world: World, facts: ManifestFacts, isNarrow
   const height = Math.max(heightAt(LINE), Math.min(heightAt(26), room.height - under - 2));
   const column = (at: number): Rect => ({ x: 2 + at * (width + LINK), y: 0, width, height });
   drawDocuments(sheet, facts, column(0));
-  for (const one of [pod, ...others])
-    sheet.say(`${one.object.metadata.name}: ${podStatusOf(one).status}, ${nodeNameOf(one) || t('manifest.noNode')}`);
+  for (const one of [pod, ...others]) sheet.say(describe(one));
   if (isNarrow)
     return drawTiles(sheet, world, [pod, ...others], { ...column(0), y: height + GAP, width: room.width - 4 });
   drawArrow(sheet, column(1), nodeNameOf(pod) !== '');
   const rest = drawHeading(sheet, t('manifest.pod'), '', column(2));
-  const node = { ...rest, height: nodeHeight(containersOf(facts).length, width) };
-  drawOnNode(sheet, world, facts, node);
+  const node = { ...rest, height: nodeHeight(containersOf(pod).length, width) };
+  drawOnNode(sheet, world, pod, node);
   const y = node.y + node.height + GAP;
   if (others.length > 0) sheet.text(t('manifest.others'), { x: node.x + 2, y, ...NOTE });
   drawTiles(sheet, world, others, { ...node, y: y + 20 });
 }
 
-/** A bare pod's manifest, the object that it became in etcd, and the pod on its node. */
+/** Draws pods side by side, each under its own key in etcd. */
+function drawKeys(sheet: Sheet, world: World, pods: readonly ObjectRecord[]): void {
+  const t = translate('dataView');
+  const etcd = { x: 2, y: 2, width: sheet.room.width - 4, height: LID + 50 };
+  const pitch = (etcd.width - 4) / pods.length;
+  drawComponent(sheet, 'etcd', etcd, { note: t('manifest.keys') });
+  pods.forEach((pod, at) => {
+    const [key, name] = [`/registry/${keyOf(pod)}`, pod.object.metadata.name!];
+    const card = { x: etcd.x + 4 + at * pitch, y: etcd.y + LID + 2, width: pitch - 4, height: 44 };
+    const line = { x: card.x + card.width / 2, align: 'center', mono: true, maxWidth: card.width - 4 } as const;
+    sheet.thing({ ...card, name: key, target: objectTarget(keyOf(pod)) }, () => {
+      sheet.shape('box', card, { fill: 'well' });
+      sheet.text(key.slice(0, -name.length), { ...line, y: card.y + 2, size: card.width < 200 ? 12 : 15 });
+      sheet.text(name, { ...line, y: card.y + 20, size: 18, bold: true });
+    });
+    const y = etcd.y + etcd.height + 22;
+    sheet.line(down(line.x, card.y + card.height, y - 2), { ...ARROW, stroke: 'ink-soft' });
+    drawOnNode(sheet, world, pod, { ...card, y, height: nodeHeight(containersOf(pod).length, card.width) });
+    sheet.say(`${t('manifest.object')}, ${key}. ${describe(pod)}`);
+  });
+}
+
+/** A bare pod's manifest, the object that it became in etcd, and the pod on its node. Several get their keys. */
 export function manifestFigure(facts: ManifestFacts, world: World): Figure {
   const brief = {
     ...facts,
@@ -149,8 +174,8 @@ export function manifestFigure(facts: ManifestFacts, world: World): Figure {
       drawManifest(sheet, world, { ...shown, others: facts.others.slice(0, count) }, isNarrow);
     }),
   });
-  return {
-    subject: facts.key,
-    levels: [level(facts, false), level(facts, true), level(brief, false), level(brief, true)],
-  };
+  const { pod, named } = facts;
+  const keys = { minWidth: named.length * KEY_WIDTH, draw: onSheet((sheet) => drawKeys(sheet, world, named)) };
+  const levels = [level(facts, false), level(facts, true), level(brief, false), level(brief, true)];
+  return { subject: facts.key, levels: named.length > 1 && named.includes(pod) ? [keys, ...levels] : levels };
 }

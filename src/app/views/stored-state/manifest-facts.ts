@@ -3,6 +3,7 @@ import { createdUs, isInKubeSystem, keyOf, LAST_APPLIED, objectsOf } from '../..
 import { controllerOf, lineageOf } from '../../../read-cluster/owners.ts';
 import { nodeNameOf } from '../../../read-cluster/pods.ts';
 import type { World } from '../../state/index.ts';
+import { keysNamed } from '../../state/navigation/stage-view.ts';
 import type { Snapshot } from '../drawing/snapshot.ts';
 import { workloadKeys } from './desired-facts.ts';
 
@@ -22,6 +23,8 @@ export interface ManifestFacts {
   readonly stored: readonly YamlLine[];
   /** The other bare pods, newest first. */
   readonly others: readonly ObjectRecord[];
+  /** The bare pods that a step names, oldest first. */
+  readonly named: readonly ObjectRecord[];
 }
 
 /** The user's pods that have no controller, newest first. */
@@ -82,5 +85,7 @@ export function manifestFacts(snapshot: Snapshot): ManifestFacts | undefined {
     ...['status:', `  phase: ${pod.object['status']?.phase ?? 'Pending'}`].map((text) => ({ text, isAdded: true })),
   ];
   const others = pods.filter((other) => other !== pod);
-  return { key: keyOf(pod), pod, wasApplied: file !== undefined, manifest, stored, others };
+  const keys = keysNamed(snapshot.world, snapshot.shown ?? []);
+  const named = pods.filter((one) => keys.includes(keyOf(one))).reverse();
+  return { key: keyOf(pod), pod, wasApplied: file !== undefined, manifest, stored, others, named };
 }

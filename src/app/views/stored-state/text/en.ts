@@ -98,6 +98,7 @@ export const dataView = {
     stored: 'Stored object',
     noNode: 'No node yet',
     others: 'Other pods',
+    keys: 'One key for each object',
   },
   variables: 'Environment variables',
   variablesInShort: 'Variables',

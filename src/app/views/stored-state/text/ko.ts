@@ -102,6 +102,7 @@ export const dataView: Translation<typeof en> = {
     stored: '저장된 오브젝트',
     noNode: '아직 노드 없음',
     others: '다른 파드',
+    keys: '오브젝트마다 키 하나',
   },
   variables: '환경 변수',
   variablesInShort: '환경 변수',
