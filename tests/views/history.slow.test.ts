@@ -252,3 +252,27 @@ test('a Job that was created again has only its own pods', async () => {
   }
   expect(read('jobs/default/again').lifelines!.map(({ result }) => result?.isSuccess)).toEqual([true]);
 });
+
+test("a lost pod's bar has the seconds of its toleration, without the wait for the taint", async () => {
+  const toleration = `{key: node.kubernetes.io/unreachable, operator: Exists, effect: NoExecute, tolerationSeconds: 70}`;
+  const spec = `{nodeSelector: {kubernetes.io/hostname: node-2}, tolerations: [${toleration}], containers: [{name: a, image: nginx}]}`;
+  const template = `{metadata: {labels: {app: lost}}, spec: ${spec}}`;
+  await apply(`apiVersion: apps/v1
+kind: Deployment
+metadata: {name: lost}
+spec: {selector: {matchLabels: {app: lost}}, template: ${template}}`);
+  await wait(10);
+  await run({ type: 'fault', fault: 'power-off', target: 'node-2' });
+  await wait(140);
+  const drawing = draw('deployments/default/lost');
+  const waits = itemsOf(drawing, 'thing').filter(({ name }) => name.startsWith('Node has no power'));
+  expect(waits.map(({ part, description }) => [part, description])).toEqual([
+    ['history/unnoticed', expect.stringMatching(/^Unnoticed for \d+ s$/)],
+    [undefined, 'Not ready for 5 s'],
+    ['history/tolerated', 'Tolerated for 70 s'],
+  ]);
+  expect(textsOf(drawing).join()).toContain('Tolerated for 70 s');
+  // A choice's outline follows its bar, so it stays clear of the captions.
+  const caption = itemsOf(drawing, 'text').find(({ text }) => text.startsWith('Terminating '))!;
+  expect(caption.y).toBeGreaterThanOrEqual(waits[0]!.y + waits[0]!.height + 5);
+});

@@ -10,7 +10,7 @@ import { shortNames } from '../../kit/names/short-names.ts';
 import type { World } from '../../state/index.ts';
 import type { Paint, Rect, Style } from '../drawing/model.ts';
 import type { Sheet } from '../drawing/sheet.ts';
-import { across, CODE, drawPod, LABEL } from '../drawing/parts.ts';
+import { across, CODE, down, drawPod, LABEL } from '../drawing/parts.ts';
 import { secondsText, type Lane, type TimeChart } from '../drawing/time-chart.ts';
 import { keepFirst } from '../drawing/values.ts';
 import type { History } from './facts.ts';
@@ -37,12 +37,16 @@ export function styleOf(stage: Stage, color: Paint): Style {
   return styles[stage];
 }
 
-function wordOf({ stage, status, isReady }: Span): string {
+function wordOf({ stage, status, isReady, toleratedFromUs }: Span): string {
   const t = translate('history');
-  if (stage === 'noPower')
-    return `${t('stage.noPower')} (${isReady ? 'Ready' : status === 'Running' ? t('notReady') : status})`;
-  return stage === 'ready' ? 'Ready' : status === 'Running' ? t('notReady') : status;
+  const word = status === 'Running' ? t(toleratedFromUs ? 'tolerated' : 'notReady') : status;
+  if (stage === 'noPower') return `${t('stage.noPower')} (${isReady ? 'Ready' : word})`;
+  return stage === 'ready' ? 'Ready' : word;
 }
+
+/** What a pod without power waits for: to be noticed, for its node's taint, or for its toleration to run out. */
+const waitOf = ({ stage, status, isReady, toleratedFromUs }: Span) =>
+  stage === 'noPower' && status === 'Running' && (isReady ? 'unnoticed' : toleratedFromUs ? 'tolerated' : 'noticed');
 
 /** What a span's bar can say, from the longest text to the shortest. */
 function textsOf(span: Span, { pod, version, revisions }: Lifeline, facts: History): string[] {
@@ -50,8 +54,9 @@ function textsOf(span: Span, { pod, version, revisions }: Lifeline, facts: Histo
   if (span.stage === 'noPower') {
     const t = translate('history');
     // Each wait has its own name and plain seconds, so that neither is taken for the whole outage.
-    const time = t('seconds', { seconds: Math.round((span.toUs - span.fromUs) / SECOND_US) });
-    const wait = span.status === 'Running' ? t(span.isReady ? 'unnoticed' : 'noticed') : span.status;
+    const time = t('seconds', { seconds: Math.round((span.toUs - (span.toleratedFromUs ?? span.fromUs)) / SECOND_US) });
+    const kind = waitOf(span);
+    const wait = kind ? t(`wait.${kind}`) : span.status;
     return [`${translate('views')('noPower')} · ${wait} ${time}`, `${wait} ${time}`, time];
   }
   if (span.stage !== 'ready') return [wordOf(span)];
@@ -107,20 +112,29 @@ function drawEnding(chart: TimeChart, lifeline: Lifeline, facts: History, lane: 
   return [outcome, wait].filter(Boolean).join(', ');
 }
 
-/** The height of the text under a bar. */
-const CAPTION = 15;
+/** The height of the text under a bar, and the gap above it for the outline of a question's choice. */
+const [CAPTION, CAPTION_GAP] = [15, 5];
 
-/** Whether this is a wait without power whose name doesn't fit into its bar. */
-const needsCaption = (chart: TimeChart, span: Span, lane: Lane, [, name]: readonly string[]): boolean =>
-  span.stage === 'noPower' && (chart.boxOf(span, lane)?.width ?? Infinity) < chart.sheet.widthOf(name!, LABEL) + 8;
+/** The waits without power whose names don't fit into their bars, and the lane that this leaves for the bars. */
+function captionsOf(chart: TimeChart, lifeline: Lifeline, facts: History, lane: Lane) {
+  const isTooShort = (span: Span): boolean =>
+    (chart.boxOf(span, lane)?.width ?? Infinity) < chart.sheet.widthOf(textsOf(span, lifeline, facts)[1]!, LABEL) + 8;
+  // The few seconds before the taint would take the room of the other captions.
+  const waits = lifeline.spans.filter((span) => span.stage === 'noPower' && waitOf(span) !== 'noticed');
+  const captioned = lane.height >= 2 * CAPTION ? waits.filter(isTooShort) : [];
+  const height = captioned.length > 0 ? Math.max(CAPTION, lane.height - CAPTION - CAPTION_GAP) : lane.height;
+  return { captioned, bars: { ...lane, height } };
+}
 
-/** Centers the text under its bar, or else aligns it with one of the bar's ends. */
-function drawCaption(chart: TimeChart, text: string, { x, y, width, height }: Rect): void {
+/** Centers the text under its bar, or else aligns it with one of the bar's ends. A tick joins the two. */
+function drawCaption(chart: TimeChart, text: string, bar: Rect, lane: Lane): void {
+  const [{ x, width }, y] = [bar, lane.y + lane.height - CAPTION + 1];
   const spare = width - chart.sheet.widthOf(text, LABEL);
   const crossesNow = x + width - spare / 2 > chart.x(chart.nowUs);
-  (crossesNow ? [1] : [0.5, 1, 0]).some((share) =>
-    chart.label(text, { x: x + spare * share, y: y + height + 1, bold: true, paint: 'ink-soft' }),
+  const isDrawn = (crossesNow ? [1] : [0.5, 1, 0]).some((share) =>
+    chart.label(text, { x: x + spare * share, y, bold: true, paint: 'ink-soft' }),
   );
+  if (isDrawn) chart.guide(down(x + width / 2, bar.y + bar.height, y + 2), { stroke: 'ink-soft' });
 }
 
 function drawLifeline(chart: TimeChart, lifeline: Lifeline, facts: History, lane: Lane, repeats: Set<Span>): string[] {
@@ -131,18 +145,14 @@ function drawLifeline(chart: TimeChart, lifeline: Lifeline, facts: History, lane
   const marks = restarts
     .map(({ fromUs }): Rect => ({ x: chart.x(fromUs) - 8, y: lane.y + lane.height / 2 - 8, width: 16, height: 16 }))
     .filter((box) => lane.height >= 15 && chart.claim(box));
-  const waits =
-    lane.height >= 2 * CAPTION
-      ? spans.filter((span) => needsCaption(chart, span, lane, textsOf(span, lifeline, facts)))
-      : [];
-  const bars = waits.length > 0 ? { ...lane, height: lane.height - CAPTION } : lane;
+  const { captioned, bars } = captionsOf(chart, lifeline, facts, lane);
   for (const span of spans) {
     const box = chart.boxOf(span, bars);
     const paint = span.stage === 'ready' ? 'on-color' : span.stage === 'failing' ? 'bad' : 'ink-soft';
     if (!box) continue;
-    const [texts, hasCaption] = [textsOf(span, lifeline, facts), waits.includes(span)];
+    const [texts, hasCaption] = [textsOf(span, lifeline, facts), captioned.includes(span)];
     chart.bar(box, styleOf(span.stage, `workload:${version}`), hasCaption || repeats.has(span) ? [] : texts, paint);
-    if (hasCaption) drawCaption(chart, texts[1]!, box);
+    if (hasCaption) drawCaption(chart, texts[1]!, box, lane);
   }
   for (const { x, y } of marks) chart.restart({ x: x + 8, y: y + 8 });
   const ending = drawEnding(chart, lifeline, facts, lane);
@@ -150,12 +160,15 @@ function drawLifeline(chart: TimeChart, lifeline: Lifeline, facts: History, lane
   return ending ? [...words, `${clockText(endUs)} ${ending}`] : words;
 }
 
-/** Names the two waits of a pod whose node has no power: until that is noticed, and until the pod is evicted. */
-function offerWaits(chart: TimeChart, { spans }: Lifeline, lane: Lane): void {
-  for (const span of spans.filter(({ stage, status }) => stage === 'noPower' && status === 'Running')) {
-    const box = chart.boxOf(span, lane);
+/** Names the waits of a pod whose node has no power, and offers two of them to a question. */
+function offerWaits(chart: TimeChart, lifeline: Lifeline, facts: History, lane: Lane): void {
+  const waits = lifeline.spans.filter(waitOf);
+  for (const span of waits) {
+    const box = chart.boxOf(span, captionsOf(chart, lifeline, facts, lane).bars);
     const part = span.isReady ? 'history/unnoticed' : 'history/tolerated';
-    if (box) chart.sheet.thing({ ...box, name: wordOf(span), description: secondsText(span.toUs - span.fromUs), part });
+    const isOffered = waitOf(span) !== 'noticed' || span === waits.at(-1);
+    const description = textsOf(span, lifeline, facts)[1]!;
+    if (box) chart.sheet.thing({ ...box, name: wordOf(span), description, ...(isOffered && { part }) });
   }
 }
 
@@ -217,7 +230,7 @@ export function drawRows(
     const revision = facts.revisions.size > 1 && revisions.length > 0 && revisionText(revisions);
     const description = [revision, ...words, count].filter(Boolean).join(', ');
     sheet.thing({ x: chart.left, y, width: chart.right - chart.left, height, name: t('life', { name }), description });
-    offerWaits(chart, row.at(-1)!, { y, height });
+    offerWaits(chart, row.at(-1)!, facts, { y, height });
     sheet.say(`${name}: ${description}`);
   });
 }

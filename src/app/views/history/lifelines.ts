@@ -20,6 +20,8 @@ export interface Span extends Period {
   readonly restarts: number;
   /** Whether Kubernetes counts it as Ready, which it does for a while after its node has lost power. */
   readonly isReady: boolean;
+  /** When the countdown to its eviction began, which is when its node was tainted. Only for a pod without power. */
+  readonly toleratedFromUs: number | undefined;
 }
 
 interface Result {
@@ -66,7 +68,10 @@ export function lifelineOf({ key, versions }: Life, recording: Recording, nowUs:
     const { restarts, ready, ...view } = podStatusOf(record);
     const own = stageOf(record);
     const status = own === 'terminating' ? 'Terminating' : view.status;
-    const span = { stage: isOff ? 'noPower' : own, status, restarts, isReady: ready && own !== 'terminating' } as const;
+    const isReady = ready && own !== 'terminating';
+    const dueUs = isOff && !isReady && own !== 'terminating' ? record.pod?.evictedAtUs : undefined;
+    const toleratedFromUs = dueUs && versions.find((one) => one.record?.pod?.evictedAtUs === dueUs)!.atUs;
+    const span = { stage: isOff ? 'noPower' : own, status, restarts, isReady, toleratedFromUs } as const;
     const last = spans.at(-1);
     if (last && Object.entries(span).every(([field, value]) => last[field as keyof Span] === value)) continue;
     if (last) spans[spans.length - 1] = { ...last, toUs: fromUs };
