@@ -50,20 +50,25 @@ test('each node says why a Pending pod stays out', () => {
 
 test('a trial predicts the node that the scheduler then picks, and explains the scores', async () => {
   expect(results(REPORT, { trial: 2_000 })[1]).toBe('Only fit');
-  const [first, second] = results(REPORT, { trial: 900 });
-  expect(first).toMatch(/^Score \d+ \|.* Resource fit/);
-  expect(second).toMatch(/^Best: \d+ pts \|/);
-  const [total, ...parts] = first!.match(/\d+/g)!.map(Number);
-  expect(parts.reduce((sum, points) => sum + points)).toBe(total);
+  expect(results(REPORT, { trial: 900 }).slice(0, 2)).toEqual(['Fits', 'Best score']);
+  const drawing = draw(REPORT, { trial: 900 });
+  const scores = itemsOf(drawing, 'thing').filter(({ name }) => name.startsWith('Score of'));
+  const shared = Number(/Each score includes (\d+) points/.exec(textsOf(drawing).join())![1]);
+  const [lower, best] = scores.map(({ children }) => {
+    const text = textsOf({ items: children }).join(' | ');
+    expect(text).toMatch(/^Score \d+ \| \d+ \| Resource fit \| \d+ \| Balance$/);
+    const [total, ...parts] = text.match(/\d+/g)!.map(Number);
+    expect(parts.reduce((sum, points) => sum + points, shared)).toBe(total);
+    return total!;
+  });
   // The best node's leads add up to the difference between the totals.
-  const leads = second!.match(/[+−]\d+/g)!.map((lead) => Number(lead.replace('−', '-')));
-  expect(leads.reduce((sum, lead) => sum + lead, total!)).toBe(Number(/\d+/.exec(second!)));
-  const sizes = new Map(itemsOf(draw(REPORT, { trial: 900 }), 'text').map(({ text, size }) => [text, size]));
-  expect([`Score ${total}`, 'Resource fit', 'Other scores'].map((text) => sizes.get(text))).toEqual([18, 15, 12]);
+  const leads = scores[1]!.description!.match(/[+−]\d+/g)!.map((lead) => Number(lead.replace('−', '-')));
+  expect(leads.reduce((sum, lead) => sum + lead, lower!)).toBe(best);
+  expect(itemsOf({ items: scores }, 'text').map(({ size }) => size)).toEqual(Array(10).fill(18));
   expect(await run(resizeCommand(store.world.object(REPORT)!, 'cpu', 900)!)).toMatchObject({ exitCode: 0 });
   await wait(5);
   expect(await kubectl('kubectl get pod report -o jsonpath={.spec.nodeName}')).toBe('node-2');
-  expect(results(REPORT)[1]).toMatch(/^Here: /);
+  expect(results(REPORT)[1]).toBe('Runs here');
 });
 
 test('a pod that has a node is outlined on the others only during a trial', () => {

@@ -1,7 +1,7 @@
 import { ArrowUp, Cpu, Key, Tag, type LucideIcon } from 'lucide-react';
 import { translate } from '../../i18n/index.ts';
 import { workloadLabel } from '../../../read-cluster/pod-names.ts';
-import { rightOf, sum, type Rect } from '../../kit/look/geometry.ts';
+import { sum, type Rect } from '../../kit/look/geometry.ts';
 import {
   across,
   BADGE_HEIGHT,
@@ -14,10 +14,11 @@ import {
   NOTE,
 } from '../drawing/parts.ts';
 import type { Sheet } from '../drawing/sheet.ts';
+import { keepFirst } from '../drawing/values.ts';
 import { drawResizes, resizingOf } from './draw-resize.ts';
 import type { Bin, Block, Capacity } from './facts.ts';
 import { amountText } from './resources.ts';
-import { scoreRows, signed, type FitVerdict, type ScorePart } from './verdict.ts';
+import type { FitVerdict } from './verdict.ts';
 import { drawBlock, drawPreemptor, LABELED, type Scene } from './draw-block.ts';
 
 const INSET = 4;
@@ -155,39 +156,38 @@ function drawUnsized(scene: Scene, blocks: readonly Block[], free: Rect, { x, y,
     scene.sheet.text(text, { x: x + left, y: y + 7, ...NOTE });
 }
 
-/** One part of a score, over its bar. What the best node has more than the second best stands out. */
-function drawScore(sheet: Sheet, { label, points, most, lead }: ScorePart, { x, y, width, height }: Rect): void {
-  const size = most > 0 && height > LINE && width >= 170 ? 15 : 12;
-  const look = { y, size, bold: most > 0, paint: most > 0 ? 'ink' : 'ink-soft' } as const;
-  const end = sheet.text(String(points), { ...look, x: x + width, align: 'end' }).x - 4;
-  const name = sheet.text(label, { ...look, bold: false, x, maxWidth: end - x });
-  if ((lead > 0 || (lead < 0 && size > 12)) && sheet.widthOf(signed(lead), look) <= end - rightOf(name) - 4)
-    sheet.text(signed(lead), { ...look, x: rightOf(name) + 4, paint: lead > 0 ? 'accent' : 'ink-soft' });
-  if (most === 0) return;
-  const track = { x, y: y + name.height - 1, width, height: height > LINE ? 6 : 2 };
-  const upTo = (amount: number): Rect => ({ ...track, width: width * Math.min(1, amount / most) });
-  sheet.shape('pill', track, { fill: 'card' });
-  if (lead > 0) sheet.shape('pill', upTo(points), { fill: 'accent' });
-  sheet.shape('pill', upTo(points - Math.max(0, lead)), { fill: 'wire' });
+/** Draws a node's score at the top of its column. A node that has one isn't overfull, so nothing else is there. */
+function drawScore(sheet: Sheet, name: string, verdict: FitVerdict, { scores, line }: Rows, column: Rect): void {
+  const t = translate('capacity');
+  const { total, isBest, detail: description } = verdict;
+  if (total === undefined || scores === 0) return;
+  const { x, y, width } = column;
+  const parts = keepFirst(verdict.parts, scores - 1, ({ spread }) => -spread);
+  const [paint, fill] = isBest ? (['accent', 'accent'] as const) : (['ink', 'wire'] as const);
+  const size = line > 2 * LINE && width >= 170 ? 18 : line > LINE ? 13 : 12;
+  sheet.thing({ x, y, width, height: (parts.length + 1) * line, name: t('scoreOf', { name }), description }, () => {
+    sheet.text(t('total', { total }), { x, y, size: size > 12 ? 18 : 12, bold: true, paint });
+    parts.forEach(({ label, points, most }, row) => {
+      const number = sheet.text(String(points), { x: x + width, y: y + (row + 1) * line, size, align: 'end' });
+      sheet.text(label, { x, y: number.y, size, maxWidth: number.x - x - 4 });
+      const track = { x, y: number.y + number.height - 1, width, height: Math.max(2, line - number.height - 4) };
+      sheet.shape('pill', track, { fill: 'card' });
+      sheet.shape('pill', { ...track, width: width * Math.min(1, points / most) }, { fill });
+    });
+  });
 }
 
-/** Draws the result in a headline, and under it the reason or the parts of the score, each `line` high. */
-function drawVerdict({ sheet }: Scene, name: string, verdict: FitVerdict, box: Rect, line: number): void {
-  const { headline, detail, reason, tone, total } = verdict;
+/** Draws the result in a badge, and under it the reason. */
+function drawVerdict({ sheet }: Scene, name: string, { headline, detail, reason, tone }: FitVerdict, box: Rect): void {
   const center = { x: box.x + box.width / 2, align: 'center', maxWidth: box.width } as const;
   const top = box.y + BADGE_HEIGHT + 2;
-  const rows = Math.ceil((box.height - BADGE_HEIGHT - 3) / line);
+  const rows = Math.ceil((box.height - BADGE_HEIGHT - 3) / LINE);
   const description = `${headline}. ${detail}`;
   sheet.thing({ ...box, name: translate('capacity')('verdictOf', { name }), description }, () => {
-    const large = { size: box.width >= 170 ? 18 : 15, bold: true, paint: tone === 'ok' ? 'ok' : 'ink' } as const;
-    if (total !== undefined && line > LINE) sheet.text(headline, { ...center, y: box.y, ...large });
-    else drawBadge(sheet, headline, tone, { ...center, y: box.y });
+    drawBadge(sheet, headline, tone, { ...center, y: box.y });
     const lines = reason === '' || rows <= 0 ? [] : sheet.wrap(reason, box.width, { size: 12 });
     [...lines.slice(0, rows - 1), lines.slice(rows - 1).join(' ')].forEach((text, row) =>
       sheet.text(text, { ...center, y: top + row * LINE, paint: tone, size: 12 }),
-    );
-    scoreRows(verdict, rows).forEach((part, row) =>
-      drawScore(sheet, part, { x: box.x + 3, y: top + row * line, width: box.width - 6, height: line }),
     );
   });
 }
@@ -204,7 +204,8 @@ export interface Rows {
   readonly resizes: number;
   readonly unsized: number;
   readonly verdict: number;
-  /** The height of each part of a score. */
+  /** The number and the height of a score's lines, which are above the bin: the total, and its most decisive parts. */
+  readonly scores: number;
   readonly line: number;
 }
 
@@ -264,7 +265,8 @@ export function drawBin(scene: Scene, bin: Bin, verdict: FitVerdict | undefined,
   const vacant = { ...inside, y: rim + 24, height: gap - 24 - 2 * LINE };
   if (rows.unsized > 0) drawUnsized(scene, unsizedOf(bin, facts), vacant, { x, y: top, width, height: CHIP_ROW });
   const result = { x: x - 3, y: top + rows.unsized + 4, width: width + 6, height: rows.verdict - 4 };
-  if (verdict) drawVerdict(scene, bin.name, verdict, result, rows.line);
+  if (verdict) drawVerdict(scene, bin.name, verdict, result);
+  if (verdict) drawScore(sheet, bin.name, verdict, rows, column);
   describeBin(scene, bin, verdict);
 }
 

@@ -14,14 +14,14 @@ import { drawQueue, drawQueueLine } from './draw-queue.ts';
 import { RESIZE_ROW, resizingOf } from './draw-resize.ts';
 import type { Bin, Capacity } from './facts.ts';
 import { amountText, tickStep } from './resources.ts';
-import { scoreRows, verdictOf } from './verdict.ts';
+import { sharedPointsNote, verdictOf } from './verdict.ts';
 
 const QUEUE_WIDTH = 136;
 const AXIS_WIDTH = 40;
 const [LEAST_PITCH, MOST_WIDTH] = [116, 210];
 const ZONE_TITLE = 20;
 const PADDING = 8;
-const LARGE_LINE = 28;
+const [MEDIUM_LINE, LARGE_LINE] = [25, 38];
 
 const chunks = <T>(all: readonly T[], size: number): T[][] =>
   Array.from({ length: Math.ceil(all.length / size) }, (_, at) => all.slice(at * size, (at + 1) * size));
@@ -89,7 +89,7 @@ interface Detail {
   readonly hasAxis?: true;
   /** The most lines that explain a verdict. */
   readonly reasons: number;
-  /** The height of each part of a score. Default: `LINE`. */
+  /** The height of each line of a score. Default: `LINE`. */
   readonly line?: number;
   /** The least height of the space in which the bins stand. */
   readonly space: number;
@@ -108,20 +108,18 @@ function layOut(world: World, facts: Capacity, bins: readonly Bin[], room: Room,
   const pitch = (room.width - left) / rowsOfBins[0]!.length;
   const width = Math.min(MOST_WIDTH, pitch - 2 * PADDING);
   const verdicts = new Map(bins.map((bin) => [bin, verdictOf(facts, bin)]));
-  const lines = Math.max(
-    ...[...verdicts.values()].map((one) =>
-      one?.reason ? sheet.wrap(one.reason, width + 6, { size: 12 }).length : one ? scoreRows(one, Infinity).length : 0,
-    ),
-  );
+  const results = [...verdicts.values()].filter((one) => one !== undefined);
+  // There are always some lines, so that the bins stay as they are while the slider moves.
+  const lines = Math.max(2, ...results.map(({ reason }) => sheet.wrap(reason, width + 6, { size: 12 }).length));
+  const scores = 1 + Math.max(2, ...results.map(({ parts }) => parts.length));
   const traits = Math.max(...bins.map((bin) => traitsOf(bin).length));
-  const { line = LINE } = detail;
   const rows: Rows = {
-    line,
+    line: detail.line ?? LINE,
+    scores: asked?.decision ? Math.min(detail.reasons, scores) : 0,
     labels: traits > 0 ? traits * LINE + 2 : 0,
     resizes: bins.some((bin) => resizingOf(bin).length > 0) ? RESIZE_ROW : 0,
     unsized: bins.some((bin) => unsizedOf(bin, facts).length > 0) ? CHIP_ROW : 0,
-    // At least three lines, so that the floor stays where it is while the slider moves.
-    verdict: asked?.decision ? 6 + BADGE_HEIGHT + LINE + line * (Math.min(detail.reasons, Math.max(3, lines)) - 1) : 0,
+    verdict: asked?.decision ? 6 + BADGE_HEIGHT + LINE * Math.min(detail.reasons, lines) : 0,
   };
   const { prefix, labelOf } = labelsOf(sheet, world, facts, width);
   const note = detail.queue !== 'line' && prefix && translate('views')('prefix', { prefix });
@@ -134,12 +132,16 @@ function layOut(world: World, facts: Capacity, bins: readonly Bin[], room: Room,
   ];
   if (asked && detail.queue === 'above') top = drawQueue(unscaled, asked, strip, true);
   if (asked && detail.queue === 'line') top = drawQueueLine(unscaled, asked, strip);
-  if (detail.reasons === 0 && lines > 0) sheet.omit('details');
+  if (detail.reasons === 0 && results.some(({ reason, total }) => reason || total)) sheet.omit('details');
+  const shared = { x: left + 2, y: top, maxWidth: room.width - left - 2, ...NOTE };
+  if (detail.line && rows.scores > 0) top += sheet.text(sharedPointsNote(results), shared).height + 2;
   const fixed = ZONE_TITLE + heightUnderFloor(rows) + 6;
-  const space = Math.max(detail.space, (room.height - top + 4) / rowCount - fixed - 4);
+  // The room above the fullest node is for its score, a lid, and the part of a pod that doesn't fit.
+  const lid = bins.some(({ taints }) => taints.length > 0) ? LID_HEIGHT : 0;
+  const above = Math.max(LID_HEIGHT, rows.scores * rows.line + lid);
+  const space = Math.max(detail.space + above - LID_HEIGHT, (room.height - top + 4) / rowCount - fixed - 4);
   const most = Math.max(1, ...bins.map(({ allocatable }) => allocatable));
-  // The room above the fullest node is for a lid, and for the part of a pod that doesn't fit.
-  const scale = (space - Math.max(LID_HEIGHT + 4, asked || facts.isChain ? space * 0.2 : 0)) / most;
+  const scale = (space - Math.max(above + 4, asked || facts.isChain ? space * 0.2 : 0)) / most;
   const scene = { sheet, world, facts, scale, labelOf };
   if (asked && !isNarrow)
     drawQueue(scene, asked, { x: 0, y: top + 3, width: QUEUE_WIDTH - 6, height: ZONE_TITLE + space - 3 }, false);
@@ -188,14 +190,14 @@ export function capacityFigure(world: World, capacity: Capacity): Figure {
         detail,
       ),
   });
-  const large = { reasons: 4, space: 150, line: LARGE_LINE };
+  const medium = { reasons: 4, space: 130, line: MEDIUM_LINE };
   const levels = [
-    level({ ...large, queue: 'beside' }),
-    level({ queue: 'beside', reasons: 4, space: 150 }),
+    level({ queue: 'beside', reasons: 6, space: 200, line: LARGE_LINE }),
+    level({ ...medium, queue: 'beside' }),
     level({ queue: 'beside', reasons: 3, space: 80 }),
     level({ queue: 'beside', reasons: 2, space: 80 }, 3),
-    { ...level({ ...large, queue: 'above', hasAxis: true }), minWidth: AXIS_WIDTH + 4 * LEAST_PITCH },
-    level({ ...large, queue: 'above', reasons: 3 }),
+    { ...level({ ...medium, queue: 'above', hasAxis: true }), minWidth: AXIS_WIDTH + 4 * LEAST_PITCH },
+    level({ ...medium, queue: 'above', reasons: 3, space: 94 }),
     level({ queue: 'above', reasons: 3, space: 94 }, 2),
     level({ queue: 'line', reasons: 2, space: 70 }, 2),
     level({ queue: 'line', reasons: 0, space: 56 }, 1),

@@ -1,6 +1,7 @@
 import { nodeNameOf } from '../../../read-cluster/pods.ts';
 import { parseReason } from '../../../read-cluster/scheduler-message.ts';
 import { messagesOf, translate } from '../../i18n/index.ts';
+import { sum } from '../../kit/look/geometry.ts';
 import type { Tone } from '../../ui/index.ts';
 import type { Bin, Capacity } from './facts.ts';
 import { amountText } from './resources.ts';
@@ -8,10 +9,10 @@ import { amountText } from './resources.ts';
 export interface ScorePart {
   readonly label: string;
   readonly points: number;
-  /** The most that the plugin can give, or 0 for a sum of several. */
+  /** The most that the plugin can give. */
   readonly most: number;
-  /** For the best node, how many points more it has than the second best. Otherwise 0. */
-  readonly lead: number;
+  /** The difference between the nodes with the most and the fewest points. */
+  readonly spread: number;
 }
 
 /** What the scheduler makes of one node for the subject. */
@@ -27,21 +28,21 @@ export interface FitVerdict {
   readonly isFull: boolean;
   /** Whether it got past the node's taints. */
   readonly tolerates: boolean;
-  /** The parts of the score in which the nodes differ, the most decisive first. */
+  /** The parts of the score in which the nodes differ, in the scheduler's order. */
   readonly parts: readonly ScorePart[];
+  /** Whether no node has a higher score. */
+  readonly isBest?: boolean;
   /** The score, if the node got one. */
   readonly total?: number | undefined;
 }
 
-export const signed = (points: number): string => (points < 0 ? `−${-points}` : `+${points}`);
+const signed = (points: number): string => (points < 0 ? `−${-points}` : `+${points}`);
 
-/** The score in at most `rows` parts. The last one is what the others leave, so that they add up. */
-export function scoreRows({ parts, total = 0 }: FitVerdict, rows: number): ScorePart[] {
-  if (parts.length === 0 || rows < 2) return [];
-  const named = parts.slice(0, rows - 1);
-  const points = named.reduce((rest, part) => rest - part.points, total);
-  const label = translate('capacity')('otherScores');
-  return [...named, { label, points, most: 0, lead: 0 }];
+/** Says once what all the nodes have in common, so that each score adds up. Empty if there is nothing to add up. */
+export function sharedPointsNote(verdicts: readonly FitVerdict[]): string {
+  const { total = 0, parts = [] } = verdicts.find((one) => one.parts.length > 0) ?? {};
+  const points = total - sum(parts.map((part) => part.points));
+  return points > 0 ? translate('capacity')('sharedPoints', { points }) : '';
 }
 
 /** What a plugin's filter or score means, in words. Undefined for a plugin that has none. */
@@ -84,31 +85,27 @@ export function verdictOf({ subject, resource, bins }: Capacity, bin: Bin): FitV
   const [best = 0, second = 0] = decision.totals.map((one) => one ?? 0).sort((a, b) => b - a);
   const isBest = total === undefined || total === best;
   const rival = total === best && best > second ? decision.totals.indexOf(second) : -1;
-  const all = decision.scores
-    .toSorted((a, b) => spread(b.weighted) - spread(a.weighted))
-    .map(({ plugin, weight, weighted }) => ({
-      label: wordsFor('score', plugin) ?? plugin,
-      points: weighted[at] ?? 0,
-      most: 100 * weight,
-      lead: rival < 0 ? 0 : (weighted[at] ?? 0) - (weighted[rival] ?? 0),
-      differs: spread(weighted) > 0,
-    }));
-  const sum = `${all.map(({ label, points }) => `${label} ${points}`).join(' + ')} = ${total}`;
+  const all = decision.scores.map(({ plugin, weight, weighted }) => ({
+    label: wordsFor('score', plugin) ?? plugin,
+    points: weighted[at] ?? 0,
+    most: 100 * weight,
+    lead: rival < 0 ? 0 : (weighted[at] ?? 0) - (weighted[rival] ?? 0),
+    spread: spread(weighted),
+  }));
+  const addition = `${all.map(({ label, points }) => `${label} ${points}`).join(' + ')} = ${total}`;
   const leads = all.filter(({ lead }) => lead !== 0).map(({ label, lead }) => `${label} ${signed(lead)}`);
   const comparison = rival < 0 ? '' : `. ${t('ahead', { node: decision.nodes[rival]!, leads: leads.join(', ') })}`;
-  const place = isHome ? 'here' : !isBest ? 'fits' : decision.tied > 1 ? 'tied' : 'best';
+  const rank = !isBest ? 'fits' : decision.tied > 1 ? 'tied' : 'best';
   return {
     tone: isHome || (isBest && subject.isLifted) ? 'ok' : 'done',
-    headline:
-      total === undefined
-        ? t(isHome ? 'placed' : bins.length > 1 ? 'onlyFit' : 'fits')
-        : t(`total.${place}`, { total }),
+    headline: t(isHome ? 'placed' : total !== undefined ? rank : bins.length > 1 ? 'onlyFit' : 'fits'),
     reason: '',
-    detail: total === undefined ? t('notScored') : sum + comparison,
+    detail: total === undefined ? t('notScored') : addition + comparison,
     fits: true,
     isFull: false,
     tolerates: true,
-    parts: all.filter(({ differs }) => differs),
+    parts: all.filter((part) => part.spread > 0),
+    isBest,
     total,
   };
 }

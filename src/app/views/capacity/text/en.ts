@@ -75,13 +75,11 @@ export const capacity = {
   placed: 'Runs here',
   notScored: "It's the only node that fits, so the scheduler doesn't score it.",
   ahead: 'Compared with {{node}}: {{leads}}',
-  otherScores: 'Other scores',
-  total: {
-    here: 'Here: {{total}} pts',
-    best: 'Best: {{total}} pts',
-    tied: 'Tied: {{total}} pts',
-    fits: 'Score {{total}}',
-  },
+  best: 'Best score',
+  tied: 'Tied for best',
+  scoreOf: 'Score of {{name}}',
+  total: 'Score {{total}}',
+  sharedPoints: 'Each score includes {{points}} points that all these nodes get.',
   filter: {
     TaintToleration: 'Taint not tolerated',
     NodeAffinity: "Labels don't match",

@@ -78,8 +78,11 @@ export const capacity: Translation<typeof en> = {
   placed: '현재 노드',
   notScored: '배치할 수 있는 노드가 하나뿐이라 점수를 매기지 않습니다.',
   ahead: '{{node}} 대비: {{leads}}',
-  otherScores: '나머지 점수',
-  total: { here: '현재: {{total}}점', best: '최고: {{total}}점', tied: '동점: {{total}}점', fits: '점수 {{total}}' },
+  best: '최고 점수',
+  tied: '공동 1위',
+  scoreOf: '{{name}} 점수',
+  total: '점수 {{total}}',
+  sharedPoints: '각 점수에는 노드마다 똑같이 받는 {{points}}점이 포함됩니다.',
   filter: {
     TaintToleration: '톨러레이션 없음',
     NodeAffinity: '레이블 불일치',
