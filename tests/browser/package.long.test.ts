@@ -8,7 +8,7 @@ import { serveFolder } from '../../src/hosts/node/static-server.ts';
 import { installed, pack, served, sh } from './installed.ts';
 import { sharedBrowser } from './shared-browser.ts';
 
-const LESSON = join(import.meta.dirname, '../../lessons/2-workloads/06-scale-out.md');
+const LESSON = join(import.meta.dirname, '../../lessons/3-scheduling/06-scale-out.md');
 
 const kubectlThere = spawnSync('kubectl', ['version', '--client']).status === 0;
 

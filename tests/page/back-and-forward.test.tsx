@@ -18,7 +18,7 @@ test('Back and Forward move between views without undoing a command, and a reloa
   await app.command(scaleTo(5));
   await click('tab', 'Capacity');
   await click('tab', 'Explore');
-  await press('Back to the cluster');
+  await press('Close Explore');
   await app.go('back');
   expect(store().navigation.current.mode).toBe('explore');
   await app.go('back');
@@ -63,12 +63,12 @@ test('Back closes a dialog or the inspector, and one that is closed by hand leav
   expect([index(), screen.queryByRole('dialog')]).toEqual([0, null]);
 });
 
-test("Back leads from a lesson to the course map and the user's cluster, and Forward continues the lesson", async () => {
+test("Back leads from a lesson to Learn and the user's cluster, and Forward continues the lesson", async () => {
   const app = await openShop();
   await app.command(scaleTo(5));
   await click('tab', 'App');
   await click('tab', 'Learn');
-  await press(/^Lesson 1\b/, await region('Chapters'));
+  await press('Start', await region('Course'));
   await shows('1 of 12', await region('Lesson'));
   await app.wait(1_000);
   await press('Next', await region('Lesson'));
@@ -80,7 +80,7 @@ test("Back leads from a lesson to the course map and the user's cluster, and For
   expect([store().activity.current.lesson, store().view.getState().name]).toEqual([lesson, stepView]);
 
   await app.go('back');
-  await region('Chapters');
+  await region('Course');
   await app.go('back');
   await find('figure', 'App view');
   expect([store().activity.current.kind, wanted()]).toEqual(['sandbox', 5]);
@@ -129,7 +129,7 @@ test("after the logo in a lesson, Back leads through the lesson to the user's cl
   const app = await openShop();
   await app.command(scaleTo(5));
   await click('tab', 'Learn');
-  await press(/^Lesson 1\b/, await region('Chapters'));
+  await press('Start', await region('Course'));
   await shows('1 of 12');
   await app.wait(1_000);
   await press('Kubeglass');

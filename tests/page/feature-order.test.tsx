@@ -27,13 +27,15 @@ test("the features' entries have their places in the menus, the palette and the 
 
   await app.user.click(screen.getByRole('tab', { name: 'Learn' }));
   const learn = screen.getByRole('tabpanel', { name: 'Learn' });
-  expect(textsOf(await within(learn).findAllByRole('button')).slice(0, 4)).toEqual([
-    'Lessons',
+  expect(textsOf(await within(learn).findAllByRole('button')).slice(0, 5)).toEqual([
+    'First hour',
+    'Topics',
     'Challenges',
     'Storm',
     'Stories',
   ]);
   expect([...learn.querySelectorAll('[id^="learn-"]')].map(({ id }) => id)).toEqual([
+    'learn-hour',
     'learn-lessons',
     'learn-challenges',
     'learn-exams',

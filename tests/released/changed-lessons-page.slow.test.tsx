@@ -58,8 +58,8 @@ test('the course shows every unfinished lesson, and a changed one continues at i
   await openWith(stored);
   localStorage.setItem('kubeglass.unfinished:jobs', JSON.stringify({ ...place, lesson: 'jobs', total: 20 }));
   await click('tab', 'Learn');
-  await shows('13/14', await region('Chapters'));
-  await find('button', /Step 13 of 20/, await find('group', 'Also in progress'));
+  await find('button', /Step 13 of 14/, await region('Kubernetes in an hour'));
+  await find('button', /^Jobs.*Step 13 of 20/, await region('Topics'));
   expect(await region('Course')).not.toHaveTextContent('New here?');
   await press('Continue', await region('Course'));
   await says('The goal');

@@ -8,6 +8,7 @@ import { lazy } from '../ui/lazy.tsx';
 import { Stage } from '../view-frame/Stage.tsx';
 import { HiddenInChallenge } from './HiddenInChallenge.tsx';
 import { Progress } from './Progress.tsx';
+import { RailClose } from './rail/RailClose.tsx';
 import { StepBar } from './timeline/StepBar.tsx';
 import { ToPresent } from './timeline/Timeline.tsx';
 import { useFileDrop } from './useFileDrop.ts';
@@ -63,6 +64,12 @@ export function MainView({ isNarrow, isPhone }: { readonly isNarrow: boolean; re
   );
 }
 
+function CloseExplore() {
+  const name = useTexts('shell').t('rail.tabs.explore');
+  const passesEscape = (): boolean => store().selection.getState().selected !== null;
+  return <RailClose tab="explore" name={name} onClose={showStage} passesEscape={passesEscape} />;
+}
+
 function View({
   needsStage,
   isNarrow,
@@ -80,7 +87,7 @@ function View({
     case 'platforms':
       return <PlatformComparison onClose={showStage} />;
     case 'explore':
-      return isComparing ? <BranchComparison narrow={isNarrow} /> : <Explore />;
+      return isComparing ? <BranchComparison narrow={isNarrow} /> : <Explore close={<CloseExplore />} />;
     case 'stage':
       if (isComparing) return <BranchComparison narrow={isNarrow} />;
       return (

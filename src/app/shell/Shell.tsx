@@ -67,11 +67,9 @@ function Frame() {
   usePageClass('on-phone', isPhone);
   const isWriting = useIsWriting(useBreakpoint('touch') && isPhone, screen.hasKeyboard);
   const isTyping = isWriting || (screen.hasKeyboard && !embed && panes.includes('drawer'));
+  const railTab = useStore(store().settings, (settings) => (panes[0] === 'rail' ? settings.railTab : ''));
   // Learn and Teach are long lists that say nothing about the picture.
-  const isBrowsing =
-    useStore(store().settings, ({ railTab }) => railTab === 'learn' || railTab === 'teach') &&
-    isPhone &&
-    panes[0] === 'rail';
+  const isBrowsing = railTab === 'learn' || (railTab === 'teach' && isPhone);
   const isCovered = screen.isDocked
     ? maximized === 'drawer' && panes.includes('drawer')
     : isTyping || isBrowsing || (screen.isStacked && maximized === panes[0]);
@@ -83,6 +81,7 @@ function Frame() {
     screen.isStacked && 'shell--stacked',
     isPhone && 'shell--phone',
     isCovered && 'shell--covered',
+    railTab === 'learn' && 'shell--learn',
     isTyping && 'shell--typing',
     isWriting && 'shell--writing',
   ];

@@ -1,6 +1,6 @@
 import { useStore } from 'zustand';
 import type { Feature } from '../../app/feature-api/feature.ts';
-import { hasLesson, pageState, store, useCurrentActivity } from '../../app/state/index.ts';
+import { hasLesson, store, useCurrentActivity } from '../../app/state/index.ts';
 import { lazy, lazyAction, lazyModule } from '../../app/ui/lazy.tsx';
 import { OWN_LESSON } from '../../app/state/session/link-request.ts';
 import { activePlayer } from './page/player/active-player.ts';
@@ -18,12 +18,6 @@ declare module '../../app/state/navigation/page-state.ts' {
     lessonEditor: true;
     curriculum: true;
   }
-}
-
-/** The map gives the stage back when another pane is asked for, and doesn't cover it after a reload. */
-function useShowsMap(): boolean {
-  const isOpen = useStore(store().settings, ({ railTab, columnCollapsed }) => railTab === 'learn' && !columnCollapsed);
-  return useStore(pageState, ({ paneOrder, presenting }) => paneOrder[0] === 'rail' && !presenting) && isOpen;
 }
 
 export const lessonFeature: Feature = {
@@ -61,8 +55,8 @@ export const lessonFeature: Feature = {
         useIsShown: () => useStore(activePlayer, ({ isWatching }) => isWatching === true),
       },
       {
-        View: lazy(() => import('./page/map/CourseMap.tsx').then((module) => module.CourseMap)),
-        useIsShown: useShowsMap,
+        View: lazy(() => import('./page/map/MilestoneStage.tsx').then((module) => module.MilestoneStage)),
+        useIsShown: () => useStore(activePlayer, ({ milestone }) => milestone !== undefined),
       },
     ],
   },
@@ -79,7 +73,7 @@ export const lessonFeature: Feature = {
   lastOpen: lastLesson,
   placeParts: lessonParts,
   links: {
-    matches: ({ opens }) => /^#(lesson|exam|curriculum)=/.test(opens) || OWN_LESSON.test(opens),
+    matches: ({ opens }) => /^#(lesson|course|exam|curriculum)=/.test(opens) || OWN_LESSON.test(opens),
     sessionOf: lazyAction(() => import('./page/open/link.ts').then((module) => module.lessonSession), {
       skipsText: true,
     }),

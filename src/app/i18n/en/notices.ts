@@ -118,6 +118,7 @@ export const notices = {
   'link-cut': 'This link is incomplete. Copy it again, or ask for the session file.',
   'link-unknown': {
     lesson: 'There is no lesson called “{{name}}”. Choose one under Learn.',
+    course: 'There is no course called “{{name}}”. Choose a lesson under Learn.',
     view: 'There is no view called “{{name}}”. Set “view” to one of these: {{names}}.',
     story: 'There is no story called “{{name}}”. Choose one under Learn.',
     start: 'There is no cluster called “{{name}}”. Choose one from the menu at the top.',

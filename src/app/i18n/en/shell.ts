@@ -42,7 +42,6 @@ export const shell = {
   skipToStage: 'Skip to the stage',
   brand: 'Kubeglass',
   home: 'Go to the first screen',
-  backToStage: 'Back to the cluster',
   loading: {
     restoring: 'Restoring your cluster',
     restoringText: "Kubeglass is running your saved commands again, up to {{time}} on the cluster's clock.",

@@ -116,6 +116,7 @@ export const notices: Translation<typeof english> = {
   'link-cut': '링크가 중간에 잘렸습니다. 다시 복사하거나 세션 파일을 받아서 여세요.',
   'link-unknown': {
     lesson: '“{{name}}” 레슨이 없습니다. 배우기에서 레슨을 고르세요.',
+    course: '“{{name}}” 코스가 없습니다. 배우기에서 레슨을 고르세요.',
     view: '“{{name}}” 보기는 없습니다. “view”에 다음 중 하나를 쓰세요: {{names}}',
     story: '“{{name}}” 과정이 없습니다. 배우기의 과정 따라가기에서 고르세요.',
     start: '“{{name}}” 클러스터가 없습니다. 위쪽 메뉴에서 클러스터를 고르세요.',

@@ -45,7 +45,6 @@ export const shell: Translation<typeof english> = {
   skipToStage: '스테이지로 건너뛰기',
   brand: 'Kubeglass',
   home: '첫 화면으로 이동',
-  backToStage: '클러스터로 돌아가기',
   loading: {
     restoring: '클러스터를 복원하고 있습니다',
     restoringText: '저장된 명령을 클러스터 시각 {{time}}까지 다시 실행하고 있습니다.',

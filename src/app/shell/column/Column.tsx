@@ -52,7 +52,7 @@ function useSizes(pulled: number): CSSProperties {
 
 /** The column's CSS classes, and the handlers that note whether the user last turned to the drawer or to the guide. */
 function useColumnState(panes: readonly Pane[], isRaised: boolean) {
-  const { columnCollapsed, railTab } = useStore(store().settings);
+  const { columnCollapsed } = useStore(store().settings);
   const [isInDrawer, setInDrawer] = useState(false);
   if (isInDrawer && !panes.includes('drawer')) setInDrawer(false);
   const turn = ({ target }: SyntheticEvent): void => {
@@ -68,7 +68,6 @@ function useColumnState(panes: readonly Pane[], isRaised: boolean) {
     hasLesson(useCurrentActivity()) && 'column--in-lesson',
     isInDrawer && 'column--in-drawer',
     isRaised && 'column--raised',
-    railTab === 'learn' && 'column--learn',
   );
   return { className, onFocus, onClick: turn };
 }
@@ -83,9 +82,8 @@ export function Column({ panes, screen: { isStacked, isDocked }, isPhone, notice
   const { columnCollapsed: isCollapsed, change } = useStore(store().settings);
   const hasDrawer = panes.includes('drawer');
   const inColumn = isDocked ? panes.filter((pane) => pane !== 'drawer') : panes;
-  const dismissible = panes.findLast((pane) => pane === 'rail' || pane === 'inspector');
   useKeyBindings('page', {
-    Escape: dismissible && (isStacked || isCollapsed) ? () => closePane(dismissible) : undefined,
+    Escape: panes.includes('inspector') && (isStacked || isCollapsed) ? () => closePane('inspector') : undefined,
   });
   const attributes = { ...useColumnState(panes, sheet.isRaised), ...sheet.swipes, style: useSizes(sheet.pulled) };
   const isLower = (pane: Pane): boolean => pane === inColumn[1];

@@ -30,7 +30,7 @@ test.each<[string, Partial<PaneFacts>, string]>([
   ['one panel opens below the guide', { open: ['drawer', 'guide'] }, 'guide drawer'],
   ['two panels replace the status', {}, 'inspector drawer'],
   ['a lesson stays, above the newest panel', { guide: 'lesson' }, 'guide inspector'],
-  ['Learn replaces a lesson', { guide: 'lesson', open: ['rail', 'guide'], isLearnOpen: true }, 'rail'],
+  ['Learn fills the page', { guide: 'lesson', open: ['rail', 'drawer', 'guide'], isLearnOpen: true }, 'rail'],
   ['a maximized pane is alone', { guide: 'lesson', maximized: 'drawer' }, 'drawer'],
   ['a maximized pane that was closed is ignored', { open: ['guide'], maximized: 'drawer' }, 'guide'],
   ['a phone shows the newest pane', { room: 'phone', guide: 'lesson' }, 'inspector'],

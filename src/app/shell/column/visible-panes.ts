@@ -8,7 +8,7 @@ export interface PaneFacts {
    * the slide that is being edited), or only the cluster's status.
    */
   readonly guide: 'lesson' | 'story' | 'activity' | 'status';
-  /** The rail shows the list of lessons, which takes the guide's place. */
+  /** Learn fills the page. */
   readonly isLearnOpen: boolean;
   readonly maximized: Pane | null;
   /**
@@ -21,7 +21,7 @@ export interface PaneFacts {
 
 const TOP_TO_BOTTOM: readonly Pane[] = ['guide', 'rail', 'inspector', 'drawer'];
 
-function columnPanes({ open, guide, isLearnOpen, maximized, room, isCollapsed }: PaneFacts): readonly Pane[] {
+function columnPanes({ open, guide, maximized, room, isCollapsed }: PaneFacts): readonly Pane[] {
   const tools = open.filter((pane) => pane !== 'guide');
   // These float over the stage, so that opening them doesn't resize it.
   if (isCollapsed) return tools.filter((pane) => pane !== 'drawer').slice(0, 1);
@@ -29,8 +29,7 @@ function columnPanes({ open, guide, isLearnOpen, maximized, room, isCollapsed }:
   if (room === 'phone' && guide === 'lesson' && tools[0] === 'drawer') return ['guide', 'drawer'];
   if (room === 'one' || room === 'phone') return open.slice(0, 1);
   const newest = tools.find((pane) => pane !== 'drawer');
-  if (newest && (guide === 'status' || isLearnOpen))
-    return tools.filter((pane) => pane === newest || pane === 'drawer');
+  if (newest && guide === 'status') return tools.filter((pane) => pane === newest || pane === 'drawer');
   return (guide === 'activity' ? [...tools, 'guide' as const] : ['guide' as const, ...tools]).slice(0, 2);
 }
 
@@ -39,6 +38,7 @@ function columnPanes({ open, guide, isLearnOpen, maximized, room, isCollapsed }:
  * running lesson, story or activity.
  */
 export function visiblePanes(facts: PaneFacts): readonly Pane[] {
+  if (facts.isLearnOpen) return ['rail'];
   const docked: readonly Pane[] = facts.room === 'docked' && facts.open.includes('drawer') ? ['drawer'] : [];
   const chosen = [...columnPanes({ ...facts, open: facts.open.filter((pane) => !docked.includes(pane)) }), ...docked];
   return TOP_TO_BOTTOM.filter((pane) => chosen.includes(pane));

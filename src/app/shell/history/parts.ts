@@ -117,7 +117,6 @@ const inspector: PlacePart = {
           .select(JSON.parse(value) as Target),
 };
 
-/** The Learn tab is the course map. */
 const rail: PlacePart = {
   name: 'rail',
   isOverlay: true,

@@ -23,7 +23,7 @@ export async function openAddress(cause: 'load' | 'hashchange'): Promise<void> {
       if (namesTarget) forget();
       else resume(() => count === linkCount);
     }
-  // The course map, Build or Break would cover what the link opens.
+  // Learn, Build or Break would cover what the link opens.
   if (namesTarget && store().settings.getState().railTab !== 'slides') closePane('rail');
   if (isLink) void arrive(asked, playback.getState().topology);
   if (cause === 'load' || namesTarget) await store().open(asked.opens);

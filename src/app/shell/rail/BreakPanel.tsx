@@ -132,7 +132,7 @@ function Targets({ breakage, onBack, onDone }: TargetsProps) {
   useEffect(() => list.current?.querySelector('button')?.focus(), []);
   const press = (event: KeyboardEvent): void => {
     const step = { ArrowDown: 1, ArrowUp: -1 }[event.key];
-    if (event.key === 'Escape') onBack();
+    if (event.key === 'Escape') return (event.preventDefault(), onBack());
     if (step === undefined) return;
     const stops = [...(list.current?.querySelectorAll<HTMLElement>('summary, [open] button') ?? [])];
     event.preventDefault();

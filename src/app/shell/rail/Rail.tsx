@@ -3,11 +3,11 @@ import type { SyntheticEvent } from 'react';
 import { useStore } from 'zustand';
 import { useTexts } from '../../i18n/index.ts';
 import { navigate, pageState, store, type Settings } from '../../state/index.ts';
-import { Icon, IconButton } from '../../ui/index.ts';
 import { lazy } from '../../ui/lazy.tsx';
 import { contributions } from '../../feature-api/index.ts';
 import { slotCode } from '../../feature-api/Slot.tsx';
 import { useMayTeach } from '../teach/useMayTeach.ts';
+import { RailClose } from './RailClose.tsx';
 import './rail.css';
 
 const LearnPanel = lazy(() => import('./LearnPanel.tsx').then((module) => module.LearnPanel), {
@@ -37,7 +37,10 @@ interface RailProps {
   readonly onOpen: (tab: Settings['railTab']) => void;
 }
 
-/** The main tabs. Explore replaces the stage, and the others open in the column. Selecting the open tab closes it. */
+/**
+ * The main tabs. One is open at a time, and selecting it again closes it. Learn fills the page, Explore replaces the
+ * stage, and the tools for the stage open in the column beside it.
+ */
 export function Rail({ isShown, onOpen }: RailProps) {
   const { t } = useTexts('shell');
   const railTab = useStore(store().settings, (settings) => settings.railTab);
@@ -90,20 +93,14 @@ export function RailPanel({ isSheet }: { readonly isSheet: boolean }) {
   const tab = useStore(store().settings, (settings) => settings.railTab);
   if (tab === '') return null;
   const added = contributions('railTab').find(({ id }) => id === tab);
-  const name = tab === 'build' || tab === 'break' || tab === 'teach' ? t(`rail.tabs.${tab}`) : added?.label();
+  const name = added?.label() ?? t(`rail.tabs.${tab as (typeof TABS)[number]}`);
   const sheet = isSheet ? { close: closeRail } : undefined;
-  const close = (): void => {
-    closeRail();
-    (document.getElementById('phone-menu') ?? document.getElementById(`rail-${tab}`))?.focus();
-  };
+  // The stage beside a panel has its own uses for Escape.
+  const passesEscape = (target: Element): boolean => !isSheet && target.closest('#stage') !== null;
+  const close = <RailClose tab={tab} name={name} onClose={closeRail} passesEscape={passesEscape} />;
   return (
     <div key={tab} id={PANEL_ID} className="rail__panel" role="tabpanel" aria-labelledby={`rail-${tab}`} tabIndex={-1}>
-      {tab !== 'learn' && (
-        <IconButton label={t('rail.close', { tab: name ?? '' })} className="rail__close" onClick={close}>
-          <Icon name="close" />
-        </IconButton>
-      )}
-      {tab === 'learn' && <LearnPanel onDone={closeRail} />}
+      {tab === 'learn' ? <LearnPanel onDone={closeRail}>{close}</LearnPanel> : close}
       {tab === 'build' && <BuildPanel sheet={sheet} />}
       {tab === 'break' && <BreakPanel sheet={sheet} />}
       {tab === 'teach' && <TeachPanel onClose={closeRail} />}

@@ -8,7 +8,7 @@ export function showLearnSection(id: string): void {
   section?.focus({ preventScroll: true });
 }
 
-/** A button at the top of the Learn panel that scrolls to the element with the ID `learn-ID`. */
+/** A button at the top of Learn that scrolls to the element with the ID `learn-ID`. */
 export const learnLink = (id: string, label: string, before?: string): MenuAction => ({
   id,
   label,

@@ -3,7 +3,7 @@ import { type ReactNode, useEffect, useMemo, useState } from 'react';
 import { useStore } from 'zustand';
 import { useTexts } from '../../i18n/index.ts';
 import { OpenView } from '../../kit/components/OpenView.tsx';
-import { navigate, store } from '../../state/index.ts';
+import { store } from '../../state/index.ts';
 import { useIsLoading } from '../../state/hooks/use-loading.ts';
 import { Button, Icon, IconButton } from '../../ui/index.ts';
 import { BOX } from './box-size.ts';
@@ -28,8 +28,8 @@ const own: Values = {
 };
 
 /** A graph of the cluster's API objects and their relationships. The App view shows their health. */
-export function Explore() {
-  const [{ t }, { t: tShell }] = [useTexts('explore'), useTexts('shell')];
+export function Explore({ close }: { readonly close: ReactNode }) {
+  const { t } = useTexts('explore');
   const [filters, setFilters] = useState(own);
   const namespace = useStore(store().world.filter.state);
   // The choice among all objects has its own list of namespaces, which includes Kubernetes' own.
@@ -43,10 +43,6 @@ export function Explore() {
   return (
     <section id="stage" className="explore" aria-label={t('title')} tabIndex={-1}>
       <div className="explore__head">
-        <Button look="quiet" className="explore__back" onClick={() => navigate({ mode: 'stage' })}>
-          <Icon name="chevronLeft" size={14} />
-          {tShell('backToStage')}
-        </Button>
         {/* The view of the user's own objects is already explained by the headline. */}
         <p>{!filters.own && t('allText')}</p>
         {filters.own && <NamespaceSelect />}
@@ -62,6 +58,7 @@ export function Explore() {
           <i className="explore__switch" />
           {t('everything')}
         </Button>
+        {close}
       </div>
       {!filters.own && (
         <Foldable title={t('filters')}>

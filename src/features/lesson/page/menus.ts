@@ -38,5 +38,7 @@ export const lessonMenus: Menus = {
     { id: 'capstone', label: translate('lessonMenu')('capstone'), run: () => showLesson(CAPSTONE) },
   ],
   learn: () =>
-    (['lessons', 'challenges'] as const).map((id) => learnLink(id, translate('lesson')(`contents.${id}`), 'stories')),
+    (['hour', 'lessons', 'challenges'] as const).map((id) =>
+      learnLink(id, translate('lesson')(`contents.${id}`), 'stories'),
+    ),
 };

@@ -16,7 +16,7 @@ export function StormCard({ onDone }: { readonly onDone: () => void }) {
   };
   const yesterday = new Date(Date.now() - 86_400_000);
   return (
-    <section id="learn-storm" tabIndex={-1} className="rail__lesson storm" aria-label={t('title')}>
+    <section id="learn-storm" tabIndex={-1} className="learn__section storm" aria-label={t('title')}>
       <h2>{t('title')}</h2>
       <p>{t('card.about')}</p>
       <div className="storm__choice">

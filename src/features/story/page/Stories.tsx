@@ -9,29 +9,29 @@ import './stories.css';
 export function Stories({ onDone }: { readonly onDone: () => void }) {
   const { t } = useTexts('stories');
   return (
-    <>
-      <h2 id="learn-stories" className="rail__heading" tabIndex={-1}>
-        {t('watch')}
-      </h2>
-      {readyStories.map((story) => (
-        <section key={story.id} aria-label={t(`titles.${story.id}`)}>
-          <button
-            type="button"
-            className="rail__item rail__item--story"
-            onClick={() => {
-              startReadyStory(story);
-              onDone();
-            }}
-            {...whenNear(() => store().prefetch(story.session))}
-          >
-            <Icon name="play" />
-            <span className="rail__words">
-              {t(`titles.${story.id}`)}
-              <small>{t(`ready.${story.id}`)}</small>
-            </span>
-          </button>
-        </section>
-      ))}
-    </>
+    <section id="learn-stories" tabIndex={-1} className="learn__section" aria-label={t('watch')}>
+      <h2>{t('watch')}</h2>
+      <ul>
+        {readyStories.map((story) => (
+          <li key={story.id}>
+            <button
+              type="button"
+              className="rail__item rail__item--story"
+              onClick={() => {
+                startReadyStory(story);
+                onDone();
+              }}
+              {...whenNear(() => store().prefetch(story.session))}
+            >
+              <Icon name="play" />
+              <span className="rail__words">
+                {t(`titles.${story.id}`)}
+                <small>{t(`ready.${story.id}`)}</small>
+              </span>
+            </button>
+          </li>
+        ))}
+      </ul>
+    </section>
   );
 }

@@ -27,7 +27,7 @@ async function pressKeys(app: App, key: string, times: number): Promise<void> {
 
 async function openFromLearn(title: string): Promise<void> {
   await click('tab', 'Learn');
-  fireEvent.click(within(await region(title)).getByRole('button'));
+  await click('button', new RegExp(`^${title}`), await region('Stories'));
 }
 
 test('the story of a pod steps forward and back, and leaving it returns to the present', async () => {

@@ -7,16 +7,14 @@ import { openCurriculum } from './open-curriculum.ts';
 
 const open = ({ name }: ExamEntry): void => void openExamLink(`#exam=${name}`);
 
-/** The practice exams in the Learn panel's list. */
+/** The practice exams in Learn. */
 export function ExamList() {
   const { t } = useTexts('lesson');
   const language = useLanguage();
   return (
-    <>
-      <header id="learn-exams" tabIndex={-1} className="course__chapter">
-        <h3>{t('course.exams')}</h3>
-        <p>{t('course.examsText')}</p>
-      </header>
+    <section id="learn-exams" tabIndex={-1} className="learn__section" aria-label={t('course.exams')}>
+      <h2>{t('course.exams')}</h2>
+      <p>{t('course.examsText')}</p>
       <ol>
         {exams.map((exam) => {
           const { startedAtMs, finishedAtMs } = findAttempt(exam.id) ?? {};
@@ -36,32 +34,10 @@ export function ExamList() {
         })}
       </ol>
       <p className="course__links">
-        <CurriculumButton />
-      </p>
-    </>
-  );
-}
-
-/** The practice exams on the course map. */
-export function ExamLinks() {
-  const { t } = useTexts('lesson');
-  const language = useLanguage();
-  return (
-    <div role="group" aria-label={t('course.exams')} className="course-map__exams">
-      {exams.map((exam) => (
-        <Button key={exam.id} look="quiet" title={exam.summary[language]} onClick={() => open(exam)}>
-          {exam.title[language]}
+        <Button look="quiet" onClick={() => openCurriculum()}>
+          {t('course.curriculum')}
         </Button>
-      ))}
-      <CurriculumButton />
-    </div>
-  );
-}
-
-function CurriculumButton() {
-  return (
-    <Button look="quiet" onClick={() => openCurriculum()}>
-      {useTexts('lesson').t('course.curriculum')}
-    </Button>
+      </p>
+    </section>
   );
 }

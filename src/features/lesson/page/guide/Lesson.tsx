@@ -5,7 +5,7 @@ import { isDeck, isTask } from '../../logic/lesson.ts';
 import type { Failure } from '../../logic/playthrough.ts';
 import type { MessageRecord } from '../../../../protocol/index.ts';
 import { findEntry } from '../course/catalog.ts';
-import { entryAfter } from '../course/chapters.ts';
+import { entryAfter, milestoneOf } from '../course/chapters.ts';
 import { loadedLesson, loadLesson, prefetchLesson, textIn, type LoadedLesson } from '../course/load.ts';
 import { progressKeyOf } from '../course/own-lessons.ts';
 import { translate, useLanguage, useTexts, type Language } from '../../../../app/i18n/index.ts';
@@ -26,28 +26,25 @@ import { openOwnLesson, withGradedText } from '../graded/entry.ts';
 import { Dialog } from '../../../../app/ui/Dialog.tsx';
 import { Button } from '../../../../app/ui/index.ts';
 import { lazy } from '../../../../app/ui/lazy.tsx';
+import { endingOf, type Exits } from './ending.tsx';
 import { interludeOf } from './interlude.ts';
 import { Player } from '../player/player.ts';
 import { progress, saveProgress } from '../progress/progress.ts';
-import { ReviewOffer } from '../review/ReviewOffer.tsx';
 import { sceneOf } from '../player/scene.ts';
 import { checklists } from '../task-tests/load.ts';
 import { usePublishedStep } from '../player/usePublishedStep.ts';
-import { leaveActivity, stayInCluster } from '../../../../app/state/activities/activity-switch.ts';
+import { leaveActivity } from '../../../../app/state/activities/activity-switch.ts';
 import { contributions } from '../../../../app/feature-api/index.ts';
 import type { GuideSourceProps } from '../../../../app/feature-api/feature.ts';
 import { enterLesson } from '../open/activity.ts';
 import { openRail } from '../../../../app/shell/column/panes.ts';
-import type { Assignment } from '../contributions.ts';
 import { picturedAt } from '../../logic/step-period.ts';
 
-export interface LessonProps {
+export interface LessonProps extends Exits {
   /** The ID of a built-in lesson, or the key of an own one. */
   readonly id: string;
   /** A story is shown instead. */
   readonly hidden: boolean;
-  readonly onLesson: (id: string | null) => void;
-  readonly onLearn: () => void;
 }
 
 const TaskReview = lazy(() => import('../graded/TaskReview.tsx').then((module) => module.TaskReview), withGradedText);
@@ -102,7 +99,7 @@ function PlayedLesson(props: LessonProps & { readonly lesson: LoadedLesson }) {
   const language = useLanguage();
   const [player] = useState(() => new Player(store(), lesson));
   const [isAsking, setAsking] = useState(false);
-  const { at, waiting, stuck, left, watched } = useStore(player.state);
+  const { at, waiting, stuck, left, watched, isFinished } = useStore(player.state);
   // A step offers the comparison of platforms only while that is closed.
   useStore(pageState, ({ mode }) => mode === 'platforms');
   // A solved challenge offers either the broken or the repaired cluster.
@@ -126,12 +123,7 @@ function PlayedLesson(props: LessonProps & { readonly lesson: LoadedLesson }) {
     // After a rewind, the learner can predict again.
     if (player.state.getState().verdict?.at !== at) player.state.setState({ verdict: undefined });
   }, [player, at]);
-  useEffect(() => {
-    if (!player.isAtEnding) return;
-    saveProgress({ finished: { [progressKeyOf(lesson.key)]: scoreOf(player) } });
-    const next = entryAfter(lesson.key, progress().getState().finished);
-    if (next) prefetchLesson(next.id);
-  }, [lesson, player, at]);
+  useEnding(player, at, isFinished && !hidden);
   if (hidden) return null;
   // Showing a message holds the clock in the past, where neither a wait nor a task would end.
   const message = waiting === 'no' && !stuck && player.step && !isTask(player.step) && player.visits[at]?.message;
@@ -145,6 +137,21 @@ function PlayedLesson(props: LessonProps & { readonly lesson: LoadedLesson }) {
       {isAsking && <StartOverDialog player={player} onClose={() => setAsking(false)} />}
     </>
   );
+}
+
+/** Records a lesson as finished at its last step, and tells the stage once the learner has gone on from there. */
+function useEnding(player: Player, at: number, isFinished: boolean): void {
+  const { key } = player.lesson;
+  useEffect(() => {
+    if (!player.isAtEnding) return;
+    saveProgress({ finished: { [progressKeyOf(key)]: scoreOf(player) } });
+    const next = entryAfter(key, progress().getState().finished);
+    if (next) prefetchLesson(next.id);
+  }, [key, player, at]);
+  useEffect(() => {
+    activePlayer.setState({ milestone: isFinished ? milestoneOf(key, progress().getState().finished) : undefined });
+    return () => activePlayer.setState({ milestone: undefined });
+  }, [key, isFinished]);
 }
 
 /** Asks before the learner's progress in a lesson is discarded. */
@@ -222,7 +229,7 @@ export function lessonDocument(player: Player, props: LessonProps, language: Lan
     at === updatedAt && { kind: 'note', text: t('updated.note') },
   );
   const shown = { ...text, blocks: [...notice, ...text.blocks, ...stepControls(player, step, language)] };
-  if (player.isAtEnding) return { ...frame, back, ...endingOf(player, shown, props, language) };
+  if (player.isAtEnding) return { ...frame, back, step: shown, ...endingOf(player, shown, props, language) };
   return { ...frame, back, step: shown, next: nextAction(player, language) };
 }
 
@@ -264,35 +271,5 @@ function stuckOn(player: Player, failure: Failure, language: Language) {
   return {
     step: { id: 'stuck', title: t('stuck.title'), blocks },
     next: { label: t('stuck.retry'), run: () => player.next(), primary: false },
-  } satisfies Partial<GuideDocument>;
-}
-
-function endingOf(player: Player, text: GuideDocument['step'], { onLesson, onLearn }: LessonProps, language: Language) {
-  const t = translate('lesson', language);
-  const next = entryAfter(player.lesson.key, progress().getState().finished);
-  const isFinal = next?.chapter === 'challenges' && !player.lesson.isChallenge;
-  if (player.lesson.assignment) return assignmentEnding(player.lesson.assignment, text, language);
-  return {
-    step: {
-      ...text,
-      blocks: [
-        ...text.blocks,
-        { kind: 'verdict', correct: true, text: t(player.lesson.isChallenge ? 'challengeComplete' : 'complete') },
-        ...paragraphs(next && t(isFinal ? 'upNextChallenge' : 'upNext', { title: next.title[language] })),
-        { kind: 'actions', actions: [{ label: t('stay'), run: () => stayInCluster(store()) }] },
-        { kind: 'figure', content: <ReviewOffer /> },
-      ],
-    },
-    next: next
-      ? { label: t(next.chapter === 'challenges' ? 'nextChallenge' : 'nextLesson'), run: () => onLesson(next.id) }
-      : { label: t('allLessons'), run: onLearn },
-  } satisfies Partial<GuideDocument>;
-}
-
-function assignmentEnding(assignment: Assignment, text: GuideDocument['step'], language: Language) {
-  const ending = assignment.ending(language);
-  return {
-    step: { ...text, blocks: [...text.blocks, ...paragraphs(ending.text)] },
-    next: { label: ending.label, run: () => activePlayer.getState().handIn?.() },
   } satisfies Partial<GuideDocument>;
 }

@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react';
 import type { ChapterId } from '../course/chapters.ts';
 
-const pod = (x: number, y: number, size = 22, look = 'pod') => (
+export const pod = (x: number, y: number, size = 22, look = 'pod'): ReactNode => (
   <rect data-shape={look} x={x} y={y} width={size} height={size} rx={size / 3.5} />
 );
 const node = (x: number, y: number, look = 'node') => (

@@ -1,90 +1,103 @@
-import { Fragment, useEffect } from 'react';
+import { useEffect } from 'react';
 import { TOUR } from '../../logic/first-lessons.ts';
 import { useLanguage, useTexts } from '../../../../app/i18n/index.ts';
 import { Button } from '../../../../app/ui/index.ts';
-import { course as lessons, type CatalogEntry } from '../course/catalog.ts';
-import { challenges, chapters, countFinished, entriesOf } from '../course/chapters.ts';
+import type { CatalogEntry } from '../course/catalog.ts';
+import { challenges, chapters, hour } from '../course/chapters.ts';
 import { prefetchLesson } from '../course/load.ts';
 import { ExamList } from '../exams/ExamList.tsx';
 import { ReviewOffer } from '../review/ReviewOffer.tsx';
 import { OpenLesson } from '../guide/view.tsx';
 import { ChapterPicture } from './ChapterPicture.tsx';
 import { CourseLinks } from './CourseLinks.tsx';
+import { HourPicture } from './HourPicture.tsx';
 import { Stop } from './Stop.tsx';
-import { chapterStatus, goToLesson, statusOf, useCourse, type Course } from './useCourse.ts';
+import { goToLesson, partStatus, statusOf, useCourse, type Course } from './useCourse.ts';
 import './course-list.css';
 
-const others = challenges.filter((entry) => chapters.every(({ challenge }) => challenge !== entry));
+const others = challenges.filter((entry) => chapters.every(({ entries }) => !entries.includes(entry)));
 
-/** The course in the Learn panel: where to continue, and all lessons and challenges. Any order is allowed. */
+/** The course in Learn: the first hour, the topics by chapter, the challenges and the exams. Any order is allowed. */
 export function CourseList() {
   const { t } = useTexts('lesson');
   const course = useCourse();
   const nextId = course.next?.id;
-  const alsoStarted = [...course.started.keys()].filter((entry) => entry !== course.next);
   // Prepare the lesson that the user is most likely to open.
   useEffect(() => {
     if (nextId) prefetchLesson(nextId);
     OpenLesson.prefetch();
   }, [nextId]);
   return (
-    <section id="learn-lessons" tabIndex={-1} className="course" aria-label={t('course.label')}>
-      <UpNext course={course} />
-      {alsoStarted.length > 0 && (
-        <div role="group" aria-labelledby="course-started" className="course__started">
-          <h3 id="course-started">{t('course.inProgress')}</h3>
-          <Entries entries={alsoStarted} course={course} />
+    <section className="course" aria-label={t('course.label')}>
+      <Hour course={course} />
+      <section id="learn-lessons" tabIndex={-1} className="learn__section" aria-label={t('course.topics')}>
+        <h2>{t('course.topics')}</h2>
+        <p>{t('course.topicsText')}</p>
+        <div className="course__chapters">
+          {chapters.map((chapter) => (
+            <div key={chapter.id} className="card course__chapter">
+              <header>
+                <h3>{t(`course.chapters.${chapter.id}`)}</h3>
+                <p>{partStatus(chapter, course, t)}</p>
+                <ChapterPicture chapter={chapter.id} />
+              </header>
+              <Entries entries={chapter.entries} course={course} />
+            </div>
+          ))}
         </div>
-      )}
-      <ReviewOffer />
-      {chapters.map((chapter) => (
-        <Fragment key={chapter.id}>
-          <header className="course__chapter">
-            <h3>{`${chapter.number}. ${t(`course.chapters.${chapter.id}`)}`}</h3>
-            <p>{chapterStatus(chapter, course, t)}</p>
-            <ChapterPicture chapter={chapter.id} />
-          </header>
-          <Entries entries={entriesOf(chapter)} course={course} />
-        </Fragment>
-      ))}
-      <header id="learn-challenges" tabIndex={-1} className="course__chapter">
-        <h3>{t('course.moreChallenges')}</h3>
+        <CourseLinks />
+      </section>
+      <section id="learn-challenges" tabIndex={-1} className="learn__section" aria-label={t('course.moreChallenges')}>
+        <h2>{t('course.moreChallenges')}</h2>
         <p>{t('course.challengesText')}</p>
-      </header>
-      <Entries entries={others} course={course} />
+        <Entries entries={others} course={course} />
+      </section>
       <ExamList />
-      <CourseLinks />
     </section>
   );
 }
 
-function UpNext({ course }: { readonly course: Course }) {
-  const { finished, started, next } = course;
+function Hour({ course }: { readonly course: Course }) {
+  const { t } = useTexts('hour');
+  const { t: tLesson } = useTexts('lesson');
+  const isNew = Object.keys(course.finished).every((id) => id === TOUR) && course.started.size === 0;
+  return (
+    <section id="learn-hour" tabIndex={-1} className="card course__hour" aria-label={t('title')}>
+      <div className="course__intro">
+        <h2>{t('title')}</h2>
+        <p>{t('about')}</p>
+        <UpNext course={course} isNew={isNew && course.next === hour.entries[0]} />
+        {isNew && (
+          <button type="button" className="link" onClick={() => goToLesson(TOUR)}>
+            {tLesson('course.tour')}
+          </button>
+        )}
+        <ReviewOffer />
+      </div>
+      <div>
+        <p className="course__status">{partStatus(hour, course, tLesson)}</p>
+        <Entries entries={hour.entries} course={course} />
+      </div>
+      <HourPicture />
+    </section>
+  );
+}
+
+function UpNext({ course, isNew }: { readonly course: Course; readonly isNew: boolean }) {
+  const { next } = course;
   const { t } = useTexts('lesson');
   const language = useLanguage();
-  const done = countFinished(lessons, finished);
-  const isNew = done + countFinished(challenges, finished) + started.size === 0;
+  if (!next) return <p className="course__next">{t('course.allDone')}</p>;
   return (
-    <div className="course__next">
-      <p className="course__count">
-        <b>{t('course.yours')}</b> · {t('course.lessonCount', { done, total: lessons.length })}
-      </p>
-      <h2>{next ? next.title[language] : t('course.allDone')}</h2>
-      {next && (
-        <>
-          <p>{`${next.summary[language]} ${t('course.about', { count: next.minutes })}`}</p>
-          <Button look="primary" aria-description={next.title[language]} onClick={() => goToLesson(next.id)}>
-            {t(isNew && next === lessons[0] ? 'course.start' : 'course.continue')}
-          </Button>
-          {started.has(next) && <span className="soft">{statusOf(next, course, t)}</span>}
-        </>
-      )}
-      {isNew && (
-        <button type="button" className="link" onClick={() => goToLesson(TOUR)}>
-          {t('course.tour')}
-        </button>
-      )}
-    </div>
+    <p className="course__next">
+      <Button look="primary" aria-description={next.title[language]} onClick={() => goToLesson(next.id)}>
+        {t(isNew ? 'course.start' : 'course.continue')}
+      </Button>
+      <span>
+        <b>{next.title[language]}</b>
+        <span className="course__note">{statusOf(next, course, t)}</span>
+      </span>
+    </p>
   );
 }
 
@@ -97,8 +110,7 @@ function Entries({ entries, course }: { readonly entries: readonly CatalogEntry[
         const name = entry.title[language];
         const title =
           entry.chapter === 'challenges' && entries !== others ? t('course.challenge', { title: name }) : name;
-        const note = statusOf(entry, course, t) ?? t('course.minutes', { count: entry.minutes });
-        return <Stop key={entry.id} {...{ entry, course, title, note }} />;
+        return <Stop key={entry.id} {...{ entry, course, title }} />;
       })}
     </ol>
   );

@@ -2,6 +2,7 @@ import type { CSSProperties } from 'react';
 import { useLanguage, useTexts } from '../../../../app/i18n/index.ts';
 import { whenNear } from '../../../../app/ui/index.ts';
 import type { CatalogEntry } from '../course/catalog.ts';
+import { prerequisitesOf } from '../course/chapters.ts';
 import { prefetchLesson } from '../course/load.ts';
 import { goToLesson, statusOf, type Course } from './useCourse.ts';
 
@@ -9,9 +10,6 @@ interface StopProps {
   readonly entry: CatalogEntry;
   readonly course: Course;
   readonly title: string;
-  readonly note: string | undefined;
-  /** The accessible name, where the title and the note are shortened. */
-  readonly label?: string;
 }
 
 function stateOf(entry: CatalogEntry, { finished, started, next }: Course): string {
@@ -19,25 +17,29 @@ function stateOf(entry: CatalogEntry, { finished, started, next }: Course): stri
   return `${started.has(entry) ? 'is-started' : ''} ${entry === next ? 'is-next' : ''}`;
 }
 
-/** A lesson's row in the list or on the map. Its mark fills up as the learner gets further. */
-export function Stop({ entry, course, title, note, label }: StopProps) {
+/** A lesson's row in Learn. Its mark fills up as the learner gets further. */
+export function Stop({ entry, course, title }: StopProps) {
   const { t } = useTexts('lesson');
   const language = useLanguage();
   const position = course.started.get(entry);
   const style = position?.total ? ({ '--reached': position.step / (position.total + 1) } as CSSProperties) : undefined;
+  const lessons = prerequisitesOf(entry)
+    .map((one) => one.title[language])
+    .join(' · ');
   return (
     <li className={`course__stop ${entry.chapter === 'challenges' ? 'is-challenge' : ''} ${stateOf(entry, course)}`}>
       <button
         type="button"
         title={entry.summary[language]}
-        aria-label={label}
-        aria-description={label && statusOf(entry, course, t)}
         onClick={() => goToLesson(entry.id)}
         {...whenNear(() => prefetchLesson(entry.id))}
       >
         <i className="course__mark" style={style} />
-        <b>{title}</b>
-        {note && <span className="course__note">{note}</span>}
+        <b>
+          {title}
+          {lessons && <span className="course__note">{t('course.buildsOn', { lessons })}</span>}
+        </b>
+        <span className="course__note">{statusOf(entry, course, t)}</span>
       </button>
     </li>
   );

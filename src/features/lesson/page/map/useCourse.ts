@@ -5,7 +5,7 @@ import { store, useCurrentActivity } from '../../../../app/state/index.ts';
 import { unsavedWork } from '../../../../app/state/storage/stored-work.ts';
 import { showLesson } from '../open/activity.ts';
 import { catalog, findEntry, type CatalogEntry } from '../course/catalog.ts';
-import { countFinished, entryToContinue, type CourseChapter } from '../course/chapters.ts';
+import { countFinished, entryToContinue, hour, type CoursePart } from '../course/chapters.ts';
 import { releasedLesson } from '../course/released-places.ts';
 import { progress, type Progress } from '../progress/progress.ts';
 import { allUnfinished } from '../progress/stored-unfinished.ts';
@@ -19,14 +19,14 @@ interface Position {
 export interface Course extends Pick<Progress, 'finished'> {
   /** The lesson that is open and unfinished, or else one that was begun, or else the one to take next. */
   readonly next: CatalogEntry | undefined;
-  /** The lessons that were begun and never finished, in the catalog's order. */
+  /** The lessons that were begun and never finished: the hour's first, and then in the catalog's order. */
   readonly started: ReadonlyMap<CatalogEntry, Position>;
 }
 
 function startedLessons(finished: Course['finished']): Course['started'] {
   const places = allUnfinished();
   const started = new Map<CatalogEntry, Position>();
-  for (const entry of catalog) {
+  for (const entry of new Set([...hour.entries, ...catalog])) {
     const place = places.find(({ lesson }) => lesson === entry.id);
     if (!place || finished[entry.id]) continue;
     const released = releasedLesson(entry.id);
@@ -51,7 +51,7 @@ export function useCourse(): Course {
   return { ...courseOf(finished), ...(isUnderway ? { next: open } : {}) };
 }
 
-/** Opens the next lesson, or the map of a finished course. */
+/** Opens the next lesson, or Learn if the course is finished. */
 export function continueCourse(): void {
   const { next } = courseOf(progress().getState().finished);
   if (next) goToLesson(next.id);
@@ -64,17 +64,17 @@ export function goToLesson(id: string): void {
   if (store().activity.current.lesson !== id) showLesson(id);
 }
 
-/** How far the learner is in a lesson. Undefined if they haven't begun it. */
-export function statusOf(entry: CatalogEntry, { finished, started }: Course, t: Translate<'lesson'>) {
+/** How far the learner is in a lesson, or how long it takes if they haven't begun it. */
+export function statusOf(entry: CatalogEntry, { finished, started }: Course, t: Translate<'lesson'>): string {
   const position = started.get(entry);
-  if (!position) return finished[entry.id] && t('course.completed');
+  if (!position) return finished[entry.id] ? t('course.completed') : t('course.minutes', { count: entry.minutes });
   const { step, total } = position;
   return total ? t('course.stepOf', { step, total }) : t('course.step', { step });
 }
 
-export function chapterStatus({ lessons, challenge }: CourseChapter, { finished }: Course, t: Translate<'lesson'>) {
-  const [done, total] = [countFinished(lessons, finished), lessons.length];
-  if (!challenge) return t('course.outageProgress', { done, total });
-  if (!finished[challenge.id]) return t('course.chapterProgress', { done, total });
-  return done < total ? t('course.lessonCount', { done, total }) : t('course.chapterComplete');
+export function partStatus({ entries }: CoursePart, { finished }: Course, t: Translate<'lesson'>): string {
+  const [done, total] = [countFinished(entries, finished), entries.length];
+  const minutes = entries.reduce((sum, entry) => sum + (finished[entry.id] ? 0 : entry.minutes), 0);
+  if (done === total) return t('course.completed');
+  return done === 0 ? t('course.about', { count: minutes }) : t('course.partLeft', { done, total, minutes });
 }

@@ -1,4 +1,5 @@
 import type { SessionFile, Topology } from '../../../../protocol/index.ts';
+import { openRail } from '../../../../app/shell/column/panes.ts';
 import { partsOf, refuseName } from '../../../../app/shell/links/link-name.ts';
 import { store } from '../../../../app/state/index.ts';
 import type { Asked } from '../../../../app/state/session/link-request.ts';
@@ -21,8 +22,9 @@ export async function lessonSession(opens: string): Promise<SessionFile | undefi
 
 async function sessionAt(opens: string): Promise<SessionFile | undefined> {
   const { kind, name } = partsOf(opens);
-  // An exam opens over the user's own session.
+  // An exam or the course opens over the user's own session.
   if (kind === 'exam' || kind === 'curriculum') return void openExamLink(opens);
+  if (kind === 'course') return name === 'hour' ? void openRail('learn') : refuseName(opens);
   if (kind === 'lesson') return (findEntry(name) && (await loadLesson(name))?.session) ?? refuseName(opens);
   const { lessonAt, lessonInLink } = await ownLessonLinks.load();
   return kind === 'md' ? lessonInLink(name) : lessonAt(name);

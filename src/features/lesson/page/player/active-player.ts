@@ -1,4 +1,5 @@
 import { createStore } from 'zustand/vanilla';
+import type { Milestone } from '../course/chapters.ts';
 import type { Player } from './player.ts';
 
 interface ActivePlayer {
@@ -6,6 +7,8 @@ interface ActivePlayer {
   readonly player?: Player | undefined;
   /** The stage shows one of its tests. */
   readonly isWatching?: boolean;
+  /** The lesson is over, and the stage shows how far the learner has come. */
+  readonly milestone?: Milestone | undefined;
   /** Opens the dialog that hands in the lesson, if it is homework. */
   readonly handIn?: (() => void) | undefined;
 }

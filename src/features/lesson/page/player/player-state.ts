@@ -69,6 +69,8 @@ export interface PlayerState {
   readonly editedAfter?: number | undefined;
   /** The latest step is a goal that the learner has reached. */
   readonly isSolved: boolean;
+  /** The learner has gone on from the last step. */
+  readonly isFinished: boolean;
   /** Applies the goal's manifest, if that differs from the cluster. */
   readonly apply?: (() => void) | undefined;
   /** The lesson changed since the learner left it, so it started again. */
@@ -88,6 +90,7 @@ export const stepStart = {
   hints: 0,
   feedback: undefined,
   watched: undefined,
+  isFinished: false,
 } as const;
 
 /** The part that stays while the learner looks back at earlier steps. */

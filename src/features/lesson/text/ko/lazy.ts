@@ -1,2 +1,3 @@
 export { lesson } from './lesson.ts';
 export { lessonPicker } from './picker.ts';
+export { hour } from './hour.ts';

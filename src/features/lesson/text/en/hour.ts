@@ -1,0 +1,47 @@
+/** The text that joins the lessons of the first hour. */
+export const hour = {
+  title: 'Kubernetes in an hour',
+  about:
+    'Run an online shop through nine short lessons, from its first pod to a failed node. You only need to know Docker.',
+  complete: "You've finished Kubernetes in an hour",
+  canExplain: 'You can now explain **{{what}}**.',
+  canExplainAll: 'You can now explain:',
+  explains: {
+    'the-house': 'what the control plane and the nodes do',
+    'first-manifest': 'how a manifest describes an object',
+    'say-it-once': 'how controllers reach the desired state',
+    'pod-dies': 'who repairs a lost pod or container',
+    'names-stay': 'how a Service finds its pods',
+    deployment: 'how an update avoids downtime',
+    'who-goes-where': 'why a pod gets a particular node',
+    'node-dies': 'what happens when a node fails',
+    'nine-steps': 'who does what to start a pod',
+  },
+  /** What each lesson is needed for. It's shown after the lesson before it. */
+  problems: {
+    'the-house': 'The shop has outgrown Docker on one machine, and now runs on several. What manages them?',
+    'first-manifest': 'The shop needs a cache. To add anything of your own, you have to describe it to the cluster.',
+    'say-it-once':
+      "The shop's manifest is a file, but on a busy day people change the cluster with commands. Then the two disagree. Which one wins?",
+    'pod-dies':
+      'The shop stays at the size that you declared. But how does the cluster know which pods belong to it, and what if a container crashes?',
+    'names-stay': "Each of the shop's new pods has a new IP address. How can its customers keep finding it?",
+    deployment: "The shop's developers have a new version. It has to go live without turning a customer away.",
+    'who-goes-where': 'The shop has grown, and its nodes are filling up. Where will its large sales report fit?',
+    'node-dies': "The shop's pods are spread over three nodes. Tonight, one of those will lose power.",
+    'nine-steps':
+      'The shop has survived every problem by starting new pods. Can you now say who does what to start one?',
+  },
+  picture: {
+    controlPlane: 'Control plane',
+    node: 'Node',
+    manifest: 'Manifest',
+    reconciliation: 'Reconciliation',
+    selfHealing: 'Self-healing',
+    service: 'Service',
+    rollingUpdate: 'Rolling update',
+    scheduling: 'Scheduling',
+    nodeFailure: 'Node failure',
+    nineSteps: 'A pod in nine steps',
+  },
+} as const;
