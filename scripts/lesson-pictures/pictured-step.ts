@@ -13,7 +13,7 @@ const STEPS: Readonly<Partial<Record<string, string>>> = {
   'container-runtime': 'start',
   'be-the-control-plane': 'its-failure',
   'push-once': 'noticed',
-  'pod-dies': 'guest',
+  'pod-dies': 'adopted',
   deployment: 'rolling',
   probes: 'restarted',
   jobs: 'failed',

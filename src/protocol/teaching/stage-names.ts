@@ -39,7 +39,7 @@ const COMPONENT =
   /^(control-plane|kubectl|kube-apiserver|etcd|kube-scheduler|(kube|cloud)-controller-manager|cloud|registry|storage|users)$/;
 const DAEMON = /^(kubelet|containerd|kube-proxy)(\/[a-z0-9][a-z0-9.-]*\*?)?$/;
 const DETAIL =
-  /^(etcd\/keys|watch|kube-apiserver\/stages|cri|containers|usage|qos|limits|rules|proxy-modes|leader|link|zone|taint|toleration|nodeselector|affinity|priority|memory|selector|operator|gpu|ip|image|steps|traces|load|probe\/(readiness|liveness|startup))$/;
+  /^(etcd\/keys|watch|kube-apiserver\/stages|cri|containers|usage|qos|requests|limits|rules|proxy-modes|leader|link|zone|taint|toleration|nodeselector|affinity|priority|memory|selector|operator|gpu|ip|image|steps|traces|load|probe\/(readiness|liveness|startup))$/;
 /** `KIND`, `KIND/NAME` or `KIND/NAMESPACE/NAME`. A name that ends in `*` matches by prefix. */
 const OBJECT = /^([a-z]+)(?:(?:\/[a-z0-9][a-z0-9-]*)?\/(?:[a-z0-9][a-z0-9.-]*\*?|\*))?$/;
 

@@ -208,7 +208,7 @@ export function readCapacity(snapshot: Snapshot, choices: Choices = {}): Capacit
   const namesRules = shown.some((name) => /^(affinity|taint|toleration|nodeselector|zone)$/.test(name));
   const preemptors = preemptorsOf(snapshot);
   // The scheduler's verdicts are about requests.
-  const isInUse = shown.includes('memory') && resource === 'memory' && !decision;
+  const isInUse = shown.includes('memory') && !shown.includes('requests') && resource === 'memory' && !decision;
   return {
     resource,
     isInUse,
