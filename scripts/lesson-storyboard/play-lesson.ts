@@ -7,7 +7,7 @@ import { goal as englishGoal } from '../../src/features/lesson/text/en/goal.ts';
 import { lesson as english } from '../../src/features/lesson/text/en/lesson.ts';
 import { goal as koreanGoal } from '../../src/features/lesson/text/ko/goal.ts';
 import { lesson as korean } from '../../src/features/lesson/text/ko/lesson.ts';
-import { pressIfShown, waitForGuide } from './guide.ts';
+import { pressIfShown, readGuide, waitForGuide } from './guide.ts';
 import { perform } from './perform.ts';
 import type { Storyboard } from './storyboard.ts';
 import { letterOf } from '../../src/app/guide/document/model.ts';
@@ -20,7 +20,7 @@ async function visitsOf(page: Page): Promise<LessonPlace['visits']> {
   return stored ? (JSON.parse(stored) as LessonPlace).visits : [];
 }
 
-/** Plays the open lesson with the correct answers and the solutions. Captures each step and each solved goal. */
+/** Plays the open lesson with the correct answers and the solutions. Captures each step, solved goal and ending. */
 export async function playLesson(board: Storyboard, { id, steps }: Lesson, language: LessonLanguage): Promise<void> {
   for (const [index, step] of steps.entries()) {
     await reach(board, index, language);
@@ -28,6 +28,9 @@ export async function playLesson(board: Storyboard, { id, steps }: Lesson, langu
     await board.capture(`Step ${index + 1} (${step.id})`);
     if (index < steps.length - 1) await complete(board, step, index);
   }
+  if ((await readGuide(board.page)).next !== texts[language].finish) return;
+  await board.page.locator('.guide__next').click();
+  await board.capture('The ending');
 }
 
 async function reach(board: Storyboard, index: number, language: LessonLanguage): Promise<void> {

@@ -12,6 +12,7 @@ import { stayInCluster } from '../../../../app/state/activities/activity-switch.
 import { store } from '../../../../app/state/index.ts';
 import { countFinished, entryAfter, milestoneOf, type Milestone } from '../course/chapters.ts';
 import { HOUR, type HourLesson } from '../course/paths.ts';
+import { partTitle } from '../map/useCourse.ts';
 import { activePlayer } from '../player/active-player.ts';
 import type { Player } from '../player/player.ts';
 import { progress } from '../progress/progress.ts';
@@ -81,12 +82,18 @@ function milestoneStep({ entry, part, next }: Milestone, language: Language): Gu
       blocks: [...paragraphs(tHour('canExplainAll')), { kind: 'list', items }],
     };
   }
-  if (!next) {
-    const chapter = t(`course.chapters.${part.id as Exclude<typeof part.id, 'hour'>}`);
-    return { ...frame, title: t('chapterComplete'), blocks: paragraphs(t('chapterCompleteText', { chapter })) };
-  }
+  if (!next)
+    return {
+      ...frame,
+      title: t('chapterComplete'),
+      blocks: paragraphs(t('chapterCompleteText', { chapter: partTitle(part, language) })),
+    };
   const isHour = part.id === 'hour';
-  const count = { done: countFinished(part.entries, progress().getState().finished), total: part.entries.length };
+  const count = {
+    part: partTitle(part, language),
+    done: countFinished(part.entries, progress().getState().finished),
+    total: part.entries.length,
+  };
   return {
     ...frame,
     title: t(entry.chapter === 'challenges' ? 'challengeComplete' : 'complete'),

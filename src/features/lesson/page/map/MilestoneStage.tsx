@@ -8,6 +8,7 @@ import { activePlayer } from '../player/active-player.ts';
 import { progress } from '../progress/progress.ts';
 import { ChapterPicture } from './ChapterPicture.tsx';
 import { HourPicture } from './HourPicture.tsx';
+import { partTitle } from './useCourse.ts';
 import './course-list.css';
 import './milestone.css';
 
@@ -20,11 +21,11 @@ export function MilestoneStage() {
 
 /** The picture of the hour or the chapter, and how far the learner has come in it. */
 function Reached({ entry, part, next }: Milestone) {
-  const [{ t }, { t: tHour }] = [useTexts('lesson'), useTexts('hour')];
+  const { t } = useTexts('lesson');
   const language = useLanguage();
   const { finished } = useStore(progress());
   usePageClass('shows-milestone');
-  const title = part.id === 'hour' ? tHour('title') : t(`course.chapters.${part.id}`);
+  const title = partTitle(part, language);
   return (
     <section className={`milestone ${next ? '' : 'milestone--complete'}`} aria-label={title}>
       <h2>

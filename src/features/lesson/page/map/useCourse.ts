@@ -1,5 +1,5 @@
 import { useStore } from 'zustand';
-import type { Translate } from '../../../../app/i18n/index.ts';
+import { translate, type Language, type Translate } from '../../../../app/i18n/index.ts';
 import { closePane, openRail } from '../../../../app/shell/column/panes.ts';
 import { store, useCurrentActivity } from '../../../../app/state/index.ts';
 import { unsavedWork } from '../../../../app/state/storage/stored-work.ts';
@@ -71,6 +71,9 @@ export function statusOf(entry: CatalogEntry, { finished, started }: Course, t: 
   const { step, total } = position;
   return total ? t('course.stepOf', { step, total }) : t('course.step', { step });
 }
+
+export const partTitle = ({ id }: CoursePart, language: Language): string =>
+  id === 'hour' ? translate('hour', language)('title') : translate('lesson', language)(`course.chapters.${id}`);
 
 export function partStatus({ entries }: CoursePart, { finished }: Course, t: Translate<'lesson'>): string {
   const [done, total] = [countFinished(entries, finished), entries.length];

@@ -1,5 +1,6 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { lesson, says, skipTo } from './lesson-steps.ts';
+import { findings } from '../../../../../tests/browser/accessibility.ts';
 import { Kubeglass } from '../../../../../tests/browser/page.ts';
 import { isReady } from '../../../../../tests/browser/steps.ts';
 
@@ -36,7 +37,10 @@ test('a lesson can be played from the list to its end with the keyboard alone', 
   await isReady(page);
   await page.getByRole('tab', { name: 'Learn' }).focus();
   await page.keyboard.press('Enter');
-  await page.getByRole('region', { name: 'Course' }).getByRole('button', { name: 'When a node fails' }).focus();
+  await page
+    .getByRole('region', { name: 'Course' })
+    .getByRole('button', { name: /^When a node fails/ })
+    .focus();
   const keys = async (...names: string[]): Promise<void> => {
     for (const name of names) await page.keyboard.press(name);
   };
@@ -49,10 +53,14 @@ test('a lesson can be played from the list to its end with the keyboard alone', 
   await keys('Enter');
   await skipTo(page, 'node-2 is marked NotReady');
   await keys('Enter');
+  await says(page, 'Why have the requests stopped failing?');
+  await keys('ArrowDown', 'Enter');
+  await lesson(page).getByText('Correct', { exact: true }).waitFor();
+  await keys('Enter');
   await skipTo(page, /^After 3\d\d seconds, the pod is replaced$/);
   await lesson(page).getByText('Your prediction was correct.').waitFor();
   await keys('Enter');
-  await skipTo(page, 'Recover within two minutes');
+  await skipTo(page, 'Goal: recover within two minutes');
   for (const name of ['Hint', 'Hint', 'Show the solution'])
     await lesson(page).getByRole('button', { name, exact: true }).press('Enter');
   await page.getByRole('button', { name: 'Put it in the editor' }).press('Enter');
@@ -63,11 +71,15 @@ test('a lesson can be played from the list to its end with the keyboard alone', 
   await keys('ArrowDown', 'Enter');
   await skipTo(page, /^This time it took \d\d seconds$/);
   await keys('Enter');
-  await lesson(page).getByText('Lesson complete').waitFor();
+  await says(page, 'Summary');
+  await keys('Enter');
+  await says(page, 'Lesson complete');
+  await page.getByRole('region', { name: 'Kubernetes in an hour' }).waitFor();
+  expect(await findings(page)).toEqual([]);
   await page.getByRole('tab', { name: 'Learn' }).click();
   await page
     .getByRole('region', { name: 'Course' })
-    .getByRole('button', { name: /When a node fails.*Completed$/ })
+    .getByRole('button', { name: /^When a node fails.*Completed$/ })
     .waitFor();
   expect(complaints).toEqual([]);
 }, 300_000);

@@ -37,7 +37,7 @@ async function pullDown(page: Page, node: string): Promise<void> {
 async function startsAheadOnHover(page: Page): Promise<void> {
   const [shop] = page.workers();
   await page.getByRole('tab', { name: 'Learn' }).click();
-  const entry = page.getByRole('region', { name: 'Course' }).getByRole('button', { name: 'When a node fails' });
+  const entry = page.getByRole('region', { name: 'Course' }).getByRole('button', { name: /^When a node fails/ });
   const opened = page.waitForEvent('worker');
   await entry.hover();
   const ahead = page.workers().find((worker) => worker !== shop) ?? (await opened);

@@ -20,7 +20,9 @@ test('the storyboard command plays a lesson to its end, and replaces only its ow
   const script = ['--import', '@oxc-node/core/register', 'scripts/lesson-storyboard/main.ts'];
   const args = ['pod-dies', '--size', '1024x768', '--no-build', '--out', folder];
   const { stdout } = await promisify(execFile)(process.execPath, [...script, ...args]);
-  expect(stdout).toMatch(/Step 1 \(predict-delete\): What happens[^]*: Solved\n.*\(summary\): Summary\n/);
+  expect(stdout).toMatch(
+    /Step 1 \(predict-delete\): What does[^]*: Solved\n.*\(summary\): Summary\n.*: Lesson complete\n/,
+  );
   expect(readdirSync(folder).sort()).toEqual([...stdout.match(/(frame|sheet)-\d+\.png/g)!, 'mine.png'].sort());
   const widthOf = (name: string): number => PNG.sync.read(readFileSync(join(folder, name))).width;
   expect(['frame-01.png', 'sheet-1.png'].map(widthOf)).toEqual([1024, 1900]);

@@ -110,7 +110,7 @@ export const lesson = {
     topics: 'Topics',
     topicsText: 'After the first hour, pick what you need.',
     buildsOn: 'Builds on: {{lessons}}',
-    partProgress: '{{done}} of {{total}} done',
+    partProgress: '{{part}}: {{done}} of {{total}} done',
     partLeft: '{{done}} of {{total}} done, about {{minutes}} minutes left',
     toDo: 'Not completed',
     allDone: "You've finished every lesson and challenge",

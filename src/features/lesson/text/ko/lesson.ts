@@ -112,7 +112,7 @@ export const lesson: Translation<typeof english> = {
     topics: '주제별 레슨',
     topicsText: '첫 한 시간을 마친 뒤 필요한 것을 골라 배우세요.',
     buildsOn: '먼저 배울 것: {{lessons}}',
-    partProgress: '{{total}}개 중 {{done}}개 완료',
+    partProgress: '{{part}}: {{total}}개 중 {{done}}개 완료',
     partLeft: '{{total}}개 중 {{done}}개 완료, 약 {{minutes}}분 남음',
     toDo: '미완료',
     allDone: '모든 레슨과 도전 과제를 마쳤습니다',
