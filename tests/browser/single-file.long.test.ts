@@ -51,7 +51,7 @@ test('the single file runs from file:// with lazy modules, saved sessions, lesso
   await page.getByRole('button', { name: 'More', exact: true }).click();
   expect(await page.getByRole('menuitem', { name: 'Download Kubeglass as one file' }).count()).toBe(0);
   await page.getByRole('menuitem', { name: 'Presenter notes' }).click();
-  await (await opened).getByText('What happens if you delete a pod?').waitFor();
+  await (await opened).getByText('What does a replacement keep?').waitFor();
 
   await page.getByRole('button', { name: 'Share' }).click();
   await page.getByText('This link works only on this computer').waitFor();

@@ -69,10 +69,10 @@ test("Back leads from a lesson to Learn and the user's cluster, and Forward cont
   await click('tab', 'App');
   await click('tab', 'Learn');
   await press('Start', await region('Course'));
-  await shows('1 of 12', await region('Lesson'));
+  await shows('1 of 11', await region('Lesson'));
   await app.wait(1_000);
   await press('Next', await region('Lesson'));
-  await shows('2 of 12', await region('Lesson'));
+  await shows('2 of 11', await region('Lesson'));
   const { lesson } = store().activity.current;
   const stepView = store().view.getState().name;
   await click('tab', 'History');
@@ -86,7 +86,7 @@ test("Back leads from a lesson to Learn and the user's cluster, and Forward cont
   expect([store().activity.current.kind, wanted()]).toEqual(['sandbox', 5]);
   await app.go('forward');
   await app.go('forward');
-  await shows('2 of 12', await region('Lesson'));
+  await shows('2 of 11', await region('Lesson'));
 });
 
 test("a link's lesson is the entry of arrival, and going back to that entry doesn't open the link again", async () => {
@@ -130,12 +130,12 @@ test("after the logo in a lesson, Back leads through the lesson to the user's cl
   await app.command(scaleTo(5));
   await click('tab', 'Learn');
   await press('Start', await region('Course'));
-  await shows('1 of 12');
+  await shows('1 of 11');
   await app.wait(1_000);
   await press('Kubeglass');
   await captionShows('What happens when a server dies?');
   await app.go('back');
-  await shows('1 of 12');
+  await shows('1 of 11');
   await app.wait(1_000);
   await app.go('back');
   await waitFor(() => expect(wanted()).toBe(5));

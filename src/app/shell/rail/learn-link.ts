@@ -1,8 +1,8 @@
 import type { MenuAction } from '../../feature-api/feature.ts';
 import { isStill } from '../../state/index.ts';
 
-/** Scrolls the Learn panel to the element with this ID, and focuses it. */
-export function showLearnSection(id: string): void {
+/** Scrolls Learn to the element with this ID, and focuses it. */
+function showLearnSection(id: string): void {
   const section = document.getElementById(id);
   section?.scrollIntoView({ behavior: isStill() ? 'instant' : 'smooth' });
   section?.focus({ preventScroll: true });

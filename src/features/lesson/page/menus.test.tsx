@@ -1,7 +1,6 @@
 import { expect, test } from 'vitest';
 import { openStore } from '../../../../tests/harness/component.ts';
 import { store } from '../../../app/state/index.ts';
-import { course } from './course/catalog.ts';
 import { lessonMenus } from './menus.ts';
 import { saveProgress } from './progress/progress.ts';
 
@@ -10,8 +9,8 @@ const offer = () => lessonMenus.status!().flatMap((one) => (one && one.id === 'c
 test('the first screen continues the course for a learner who has finished any lesson', async () => {
   await openStore();
   expect(offer().label).toBe('Start the course');
-  saveProgress({ finished: { [course[2]!.id]: { right: 1, of: 1 } } });
+  saveProgress({ finished: { 'the-house': { right: 1, of: 1 } } });
   expect(offer().label).toBe('Continue the course');
   offer().run();
-  await expect.poll(() => store().activity.current.lesson).toBe(course[3]!.id);
+  await expect.poll(() => store().activity.current.lesson).toBe('first-manifest');
 });
