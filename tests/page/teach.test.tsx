@@ -33,7 +33,7 @@ test('a lesson is found by chapter or search, previewed and opened as slides', a
   await fill('searchbox', 'Search lessons', 'rollout');
   await shows('No lesson matches.');
   await fill('combobox', 'Chapter', '');
-  await shows(/Rolling updates.*\d minutes.*A rollout replaces the pods/, await region('Preview'));
+  await shows(/Rolling updates.*\d min.*A rollout replaces the pods/, await region('Preview'));
   await press('Open as slides');
   await find('tabpanel', 'Slides');
   expect(pageState.getState().presenting).toBe(false);

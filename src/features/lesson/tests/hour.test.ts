@@ -39,7 +39,18 @@ const PATTERNS: Readonly<Record<string, string>> = {
   toleration: '[Tt]olerat',
   rollout: '[Rr]ollout|[Rr]oll(ed)? out',
 };
-const MORE = ['API server', 'replica', 'pod template', 'endpoint', 'revision', 'NotReady', 'imperative', 'bind'];
+const MORE = [
+  'API server',
+  'replica',
+  'pod template',
+  'endpoint',
+  'revision',
+  'NotReady',
+  'imperative',
+  'bind',
+  'component',
+  'actual state',
+];
 const terms = [...Object.keys(glossary.terms), ...MORE, 'Terminating'].filter((term) => !KNOWN.includes(term));
 
 test('the hour introduces each term, in bold, in the first step that uses it', () => {

@@ -29,11 +29,15 @@ test('a wrong prediction is refuted, Back shows the earlier step, and Undo retur
   await skipTo('node-2 is marked NotReady');
   await pressInLesson('Back');
   await says('The heartbeats stop');
-  await lessonShows('The stage shows the past, as it was at this step. Go on to return to step 4.');
+  await lessonShows('The picture shows the cluster as it was at this step. Next takes you back toward step 4.');
   expect(isPast(store().playback.getState())).toBe(true);
   await pressInLesson('Next');
   await says('node-2 is marked NotReady');
   expect(isPast(store().playback.getState())).toBe(false);
+  await pressInLesson('Next');
+  await says('The pod may stay');
+  await pressInLesson('Next');
+  await answerInLesson('The Service avoids the pod');
   await pressInLesson('Next');
   await skipTo('the pod is replaced');
   await lessonShows('You predicted: Immediately');
@@ -61,13 +65,13 @@ test('pressing Next while a message is still in transit continues the lesson', a
   await app.user.click(await select('[aria-label=Lesson] [type=radio]'));
   await pressInLesson('Check');
   await pressInLesson('Run');
-  for (const title of ['API server receives', 'etcd stores', 'creates a pod', 'scheduler picks', 'kubelet starts']) {
+  for (const title of ['API server receives', 'etcd stores', 'creates a pod', 'scheduler picks', 'node starts']) {
     await says(title);
     if (title === 'creates a pod') await answerInLesson('From the API server');
     if (title === 'scheduler picks') await answerInLesson('etcd');
     await pressInLesson('Next');
   }
-  await says('kube-proxy routes traffic');
+  await says('What if you scale back down?');
 });
 
 test('a step opens the comparison, offers it again once it is closed, and closes it when the lesson is left', async () => {

@@ -112,6 +112,11 @@ test("plain text in a Secret's data isn't blamed on kubectl's patch", () => {
   expect([reason, text.slice(from, to)]).toEqual(['base64', 'password: tulip42']);
 });
 
+test("a kind in lowercase isn't reported with the API server's source file", () => {
+  const message = 'no kind "pod" is registered for version "v1" in scheme "pkg/api/legacyscheme/scheme.go:30"';
+  expect(refusalOf({ message, from: 0, to: 0 })).toMatchObject({ reason: 'kind', params: { name: 'pod' } });
+});
+
 test("a field that exists nowhere isn't said to be wrongly indented", async () => {
   const mistake = await find(right.replace('kind: Pod\n', 'kind: Pod\n  password: tulip\n'));
   expect(mistake).toMatchObject({ reason: 'unknown', params: { name: 'password' } });

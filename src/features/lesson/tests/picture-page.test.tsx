@@ -128,7 +128,7 @@ test('a step that looks back shows the earlier cluster, but a command and the ne
   const isPresent = () => store().world.object('configmaps/default/later') !== undefined;
   await says('Before');
   await pressInLesson('Next');
-  await lessonShows('This is the picture from step 1.');
+  await lessonShows('For reference, the picture is from step 1.');
   expect(isPresent()).toBe(false);
   act(() => void store().actAndNotify({ type: 'kubectl', line: 'create cm mine' }, ''));
   await waitFor(() => expect(store().world.object('configmaps/default/mine')).toBeDefined());

@@ -120,7 +120,7 @@ test("the notes window is told of a lesson's current and next step", async () =>
   await find('group', 'Prediction');
   await app.user.keyboard('f');
   const sent = await openNotes();
-  await waitFor(() => expect(sent()?.lesson?.text).toContain('What happens if you delete a pod?'));
+  await waitFor(() => expect(sent()?.lesson?.text).toContain('What does a replacement keep?'));
   expect(sent()?.lesson?.next).toContain('Delete the pod');
 });
 

@@ -22,6 +22,7 @@ export interface Mistake extends Range {
     | 'immutable'
     | 'invalid'
     | 'base64'
+    | 'kind'
     | 'refused';
   readonly params: {
     readonly name?: string;

@@ -25,6 +25,8 @@ export function refusalOf({ message, from, to }: Range & { readonly message: str
       params: {},
     };
   }
+  const [, kind] = /no kind "(\w+)" is registered/.exec(message) ?? [];
+  if (kind) return { from, to, reason: 'kind', params: { name: kind } };
   const [, name, type, rest = ''] = FIELD_ERROR.exec(message) ?? [];
   if (name === undefined) {
     const last =

@@ -10,10 +10,13 @@ import type { Player } from '../player/player.ts';
 import { SignedLine } from './SignedLine.tsx';
 import { useSolution } from './useSolution.ts';
 
-/** The edits of the goal's file that `written` doesn't show. Files have no history, so a replay has the original. */
-function useChangedFile(player: Player, written: readonly ChangedObject[]): ChangedObject[] {
+/**
+ * The edits of the goal's file that `written` doesn't show. Files have no history, so a replay has the original.
+ * Undefined until that has ended.
+ */
+function useChangedFile(player: Player, written: readonly ChangedObject[]): ChangedObject[] | undefined {
   const name = player.step!.manifest?.file;
-  const before = useSolution(player, name !== undefined)?.original;
+  const replay = useSolution(player, name !== undefined);
   const [after, setAfter] = useState<string>();
   useEffect(() => {
     if (name === undefined) return;
@@ -21,7 +24,8 @@ function useChangedFile(player: Player, written: readonly ChangedObject[]): Chan
     // It's rejected if another cluster is starting.
     answer.then(({ files }) => setAfter(fileText(files, `${HOME}/${name}`))).catch(() => undefined);
   }, [name]);
-  const lines = before && after ? fileEdits(before, after, written) : [];
+  if (name !== undefined && replay === undefined) return undefined;
+  const lines = replay?.original && after ? fileEdits(replay.original, after, written) : [];
   return name && lines.length > 0 ? [{ name, change: 'changed', lines }] : [];
 }
 
@@ -31,13 +35,14 @@ export function Changes({ player }: { readonly player: Player }) {
   // The learner can go on changing the cluster.
   useStore(store().playback, ({ revision }) => revision);
   const written = changedObjects(store().world.between(player.visits.at(-1)!.us, Infinity));
-  const objects = [...useChangedFile(player, written), ...written];
+  const file = useChangedFile(player, written);
+  const objects = [...(file ?? []), ...written];
   const language = useLanguage();
   const faults = store().session.file.commands.flatMap(({ atUs, command }) =>
     atUs >= player.visits.at(-1)!.us && command.type === 'fault' ? actionText(command, language) : [],
   );
   // Moves on the stage have their result there.
-  if (objects.length + faults.length === 0 || player.step!.speed) return null;
+  if (!file || objects.length + faults.length === 0 || player.step!.speed) return null;
   return (
     <div className="goal-changes" data-wide={player.step!.manifest && ''}>
       <strong>{t('changes.title')}</strong>

@@ -8,6 +8,7 @@ import { prefetchLesson } from '../course/load.ts';
 import { ExamList } from '../exams/ExamList.tsx';
 import { ReviewOffer } from '../review/ReviewOffer.tsx';
 import { OpenLesson } from '../guide/view.tsx';
+import { activePlayer } from '../player/active-player.ts';
 import { ChapterPicture } from './ChapterPicture.tsx';
 import { CourseLinks } from './CourseLinks.tsx';
 import { HourPicture } from './HourPicture.tsx';
@@ -27,6 +28,11 @@ export function CourseList() {
     if (nextId) prefetchLesson(nextId);
     OpenLesson.prefetch();
   }, [nextId]);
+  useEffect(() => {
+    // Someone who has just completed the hour or a chapter has come to choose a topic.
+    const { milestone } = activePlayer.getState();
+    if (milestone && !milestone.next) document.getElementById('learn-lessons')!.scrollIntoView();
+  }, []);
   return (
     <section className="course" aria-label={t('course.label')}>
       <Hour course={course} />

@@ -107,7 +107,7 @@ interface HourPictureProps {
 /** A diagram of a cluster that grows with each lesson of the first hour. */
 export function HourPicture({ isShown = () => true, added }: HourPictureProps) {
   return (
-    <svg className="chapter-picture" viewBox="0 0 360 242" aria-hidden="true">
+    <svg className="chapter-picture" viewBox="0 0 360 242" fontSize={13} aria-hidden="true">
       {/* The other parts are drawn on the first one. */}
       {HOUR.filter((id, index) => index === 0 || isShown(id)).map((id) => (
         <g key={id} className={id === added ? 'is-added' : undefined}>

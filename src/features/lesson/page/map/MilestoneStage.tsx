@@ -1,7 +1,7 @@
 import { Trophy } from 'lucide-react';
 import { useStore } from 'zustand';
 import { useLanguage, useTexts } from '../../../../app/i18n/index.ts';
-import { store } from '../../../../app/state/index.ts';
+import { pageState, store } from '../../../../app/state/index.ts';
 import { usePageClass } from '../../../../app/ui/index.ts';
 import type { Milestone } from '../course/chapters.ts';
 import { activePlayer } from '../player/active-player.ts';
@@ -12,11 +12,12 @@ import { partTitle } from './useCourse.ts';
 import './course-list.css';
 import './milestone.css';
 
-/** Covers the stage after a lesson, unless the learner opens something that acts on the cluster. */
+/** Covers the stage after a lesson, unless the learner opens something that needs the cluster. */
 export function MilestoneStage() {
   const { milestone } = useStore(activePlayer);
   const isAtWork = useStore(store().settings, ({ railTab, drawerOpen }) => railTab !== '' || drawerOpen);
-  return milestone && !isAtWork ? <Reached {...milestone} /> : null;
+  const isStage = useStore(pageState, ({ mode }) => mode === 'stage');
+  return milestone && isStage && !isAtWork ? <Reached {...milestone} /> : null;
 }
 
 /** The picture of the hour or the chapter, and how far the learner has come in it. */

@@ -53,6 +53,8 @@ test('a lesson can be played from the list to its end with the keyboard alone', 
   await keys('Enter');
   await skipTo(page, 'node-2 is marked NotReady');
   await keys('Enter');
+  await says(page, 'The pod may stay');
+  await keys('Enter');
   await says(page, 'Why have the requests stopped failing?');
   await keys('ArrowDown', 'Enter');
   await lesson(page).getByText('Correct', { exact: true }).waitFor();

@@ -76,6 +76,7 @@ export const goal = {
     quantity: '`{{name}}` must be a quantity, such as `500m` for CPU, or `128Mi` or `1Gi` for memory and storage.',
     milli: 'Unlike in Docker, `m` means thousandths of a byte. Write `Mi` for mebibytes.',
     repeated: 'This line is already inside `{{name}}`. Delete it, and line up what follows with the other entries.',
+    kind: "`{{name}}` isn't a kind. Kinds are case-sensitive, as in `Pod` and `Deployment`.",
     base64: "A Secret's values under `data` must be base64. For plain text, rename `data` to `stringData`.",
     required: '`{{name}}` is required here.',
     unsupported: '`{{name}}` must be one of {{detail}}.',

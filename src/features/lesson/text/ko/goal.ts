@@ -79,6 +79,7 @@ export const goal: Translation<typeof english> = {
     quantity: '`{{name}}` 값은 수량이어야 합니다. CPU는 `500m`, 메모리와 스토리지는 `128Mi`, `1Gi`처럼 쓰세요.',
     milli: 'Docker와 달리 `m`은 1,000분의 1바이트를 뜻합니다. 메비바이트는 `Mi`로 쓰세요.',
     repeated: '이 줄은 이미 `{{name}}` 안에 있습니다. 이 줄을 지우고, 아래 내용의 들여쓰기를 다른 항목과 맞추세요.',
+    kind: '`{{name}}`은(는) 없는 종류입니다. `kind`는 `Pod`, `Deployment`처럼 대소문자를 구분합니다.',
     base64: '시크릿의 `data` 값은 base64여야 합니다. 평문을 쓰려면 `data`를 `stringData`로 바꾸세요.',
     required: '여기에는 `{{name}}` 필드가 필요합니다.',
     unsupported: '`{{name}}` 값은 {{detail}} 중 하나여야 합니다.',
