@@ -46,6 +46,10 @@ test('with `memory`, a pod that requests none is as large as what it uses', asyn
   const facts = readCapacity({ ...snapshotOf(store), shown: ['memory'] });
   const [block] = facts.bins[0]!.blocks;
   expect(facts.isInUse).toBe(true);
+  expect(readCapacity({ ...snapshotOf(store), shown: ['memory', 'requests'] })).toMatchObject({
+    resource: 'memory',
+    isInUse: false,
+  });
   expect(store.world.get('readings', `pods/default/${block!.pod.object.metadata.name}/a`)).toMatchObject({
     memoryBytes: block!.request,
   });

@@ -91,7 +91,7 @@ export const numberedSteps: Readonly<Record<string, string>> = {
 
 /** By lesson, the ID of each removed step, and the ID of the step nearest in content, which may be removed too. */
 export const replacedSteps: Readonly<Record<string, Readonly<Record<string, string>>>> = {
-  'the-house': { 'kube-proxy': 'kubelet' },
+  'the-house': { 'kube-proxy': 'kubelet', question: 'scale-down' },
   'say-it-once': { apply: 'predict', 'run-twice': 'again', imperative: 'again', unchanged: 'again' },
   'first-manifest': { read: 'stored', rename: 'predict' },
   'nine-steps': { run: 'predict', chosen: 'bound', reported: 'running' },
