@@ -35,9 +35,15 @@ test('Learn closes when the user asks for something that it would hide', async (
   }
 });
 
-test('#course=hour opens Learn over the cluster, and another name is refused', async () => {
+test('#course=hour opens Learn, also over a broken cluster, and another name is refused', async () => {
   const app = await openApp({ hash: '#course=hour' });
   await find('button', 'Start', await region('Kubernetes in an hour'));
+  await press('Close Learn');
+  await app.command({ type: 'fault', fault: 'stop', target: 'control-plane/kube-scheduler' });
+  await find('group', 'What still works?');
+  await app.reload('#course=hour');
+  await app.wait(2_000);
+  expect(openTabs()).toEqual(['Learn']);
   await app.reload('#course=week');
   await shows('There is no course called “week”');
   expect(openTabs()).toEqual([]);

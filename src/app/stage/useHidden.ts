@@ -13,13 +13,11 @@ export function useHidden(): (actor: string) => boolean {
   return useCallback((actor) => names.some((name) => refersTo(name, actor)), [names]);
 }
 
-/** While slides build up the diagram, the pods have the daemons' room, and then the daemons are introduced at full size. */
+/** While a lesson builds up the diagram, the pods have the daemons' room, and then the daemons are introduced at full size. */
 export function useDaemonSize(): 'hidden' | 'large' | undefined {
-  const { highlight, deck } = useAppStore();
-  const isOnSlide = useStore(deck.state, ({ shown }) => shown);
-  return useStore(highlight, ({ shown }) => {
+  return useStore(useAppStore().highlight, ({ shown }) => {
     const [daemons, hidden] = [['kubelet', 'containerd'], hiddenComponents(shown)];
-    if (!isOnSlide || !hidden.includes('kube-proxy')) return undefined;
+    if (!hidden.includes('kube-proxy')) return undefined;
     if (daemons.every((name) => hidden.includes(name))) return 'hidden';
     return daemons.some((name) => shown.includes(name)) ? 'large' : undefined;
   });

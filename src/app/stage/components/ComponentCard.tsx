@@ -87,11 +87,12 @@ const WorkingCard = memo(function WorkingCard(props: ComponentCardProps) {
   const titleWidth = innerWidth - asideWidth - (hasNumbers && !isClosed ? NUMBER_WIDTH : 0);
   const title = textWidth(id) <= titleWidth + 4 && !sharesHead && (failure || state === 'running') ? id : short;
   const hasRole = bodyHeight >= WITH_ROLE;
+  const isPuzzle = useHidesRoles();
   return (
     <Card
       subject={actor}
       title={title}
-      purpose={useHidesRoles() ? '' : role}
+      purpose={isPuzzle ? '' : role}
       asideWidth={sharesHead ? width : asideWidth}
       state={state}
       explainsState={failure !== undefined}
@@ -110,7 +111,7 @@ const WorkingCard = memo(function WorkingCard(props: ComponentCardProps) {
       }
     >
       {failure && problem && <LeaseStatus problem={problem} isBrief={!fitsSentence(width, height)} />}
-      {failure && !problem && <ComponentFailureStatus outage={failure} isBrief={height < THREE_LINES} />}
+      {failure && !problem && <ComponentFailureStatus outage={failure} isBrief={height < THREE_LINES || isPuzzle} />}
       {!failure && isStore && !isBeside && hasRole && <EtcdWrite actor={actor} role={role} narrow={width < 280} />}
       {!failure && isStore && (
         <DesiredState

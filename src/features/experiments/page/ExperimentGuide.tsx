@@ -95,7 +95,8 @@ export function ExperimentGuide() {
   const leftOff = useStore(store().playback, () => runner.nodesLeftOff.join(', '));
   const [facts, language] = [useFacts(false), useLanguage()];
   useTempo(state.running);
-  useEffect(showGuide, [situation]);
+  // A restored cluster's stopped components must not close the course that a link has opened.
+  useEffect(() => void (store().settings.getState().railTab !== 'learn' && showGuide()), [situation]);
   const parts = pulledParts(store());
   const ids = parts.map(({ id }) => id);
   const { results } = runner;

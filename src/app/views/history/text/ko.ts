@@ -20,7 +20,7 @@ export const history: Translation<typeof en> = {
   revision: '리비전 {{number}}',
   renumbered: '리비전 {{number}} (이전 {{earlier}})',
   fraction: { usage: '{{resource}} 사용량', request: '{{resource}} 요청량 없음' },
-  wait: { unnoticed: '감지 전', noticed: 'Ready 아님', tolerated: '톨러레이션' },
+  wait: { unnoticed: '감지 전', noticed: 'Ready 아님', tolerated: '톨러레이션으로 대기' },
   tolerated: '톨러레이션 적용',
   seconds: '{{seconds}}초',
   notReady: 'Ready 아님',

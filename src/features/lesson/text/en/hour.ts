@@ -2,7 +2,7 @@
 export const hour = {
   title: 'Kubernetes in an hour',
   about:
-    'Run an online shop through nine short lessons, from its first container to a failed machine. You only need to know Docker.',
+    'In nine short lessons, you scale an online shop, update it, and see it survive a failed machine. You only need to know Docker.',
   complete: "You've finished Kubernetes in an hour",
   canExplain: 'You can now explain **{{what}}**.',
   canExplainAll: 'You can now explain:',
@@ -24,13 +24,13 @@ export const hour = {
     'say-it-once':
       "The shop's manifest is a file, but on a busy day people change the cluster with commands. Then the two disagree. Which one wins?",
     'pod-dies':
-      'The shop has grown to three pods, and lost ones get replaced. But how does the cluster know which pods belong to it?',
+      'Weeks later, the shop needs three pods. Lost ones get replaced. But how does the cluster know which pods belong to it?',
     'names-stay':
       "Each of the shop's new pods has a new IP address. How can the other apps in the cluster keep finding it?",
     deployment: "The shop's developers have a new version. It has to go live without turning a customer away.",
     'who-goes-where':
       'The shop now has apps for search, mail and more, which are filling up the nodes. Where will a large sales report fit?',
-    'node-dies': "The shop's pods are spread over three nodes. Tonight, one of those will lose power.",
+    'node-dies': 'Back to the shop itself, which has one pod on each of three nodes. Tonight, a node will lose power.',
     'nine-steps':
       'The shop has survived every problem by starting new pods. Can you now say who does what to start one?',
   },
