@@ -11,7 +11,7 @@ afterAll(() => kubeglass.close());
 async function open(width: number, height: number, hash = '#start=shop') {
   const size = { width, height };
   const visit = await kubeglass.open({ size, touch: width < 600, first: true, reducedMotion: true }, hash);
-  await isReady(visit.page);
+  await isReady(visit.page, hash === '#lesson=pod-dies' ? 3 : 4);
   return visit;
 }
 
@@ -112,7 +112,7 @@ test('at 1280×720 a lesson, the inspector and the terminal are all in view, and
   await openTab(page, 'Learn');
   await lesson.waitFor({ state: 'hidden' });
   expect(await stageBox(page)).toEqual(box);
-  await press(page, 'Back to the lesson');
+  await press(page, 'Close Learn');
   await typed.waitFor();
   expect(await lessonElement!.isVisible()).toBe(true);
   expect(complaints).toEqual([]);

@@ -13,7 +13,7 @@ beforeAll(async () => {
 afterAll(() => kubeglass.close());
 
 test('a lesson with the terminal open has no stage text under 12 px, whatever is happening', async () => {
-  const { page, complaints } = await kubeglass.open({ first: true, reducedMotion: true }, '#lesson=pod-dies');
+  const { page, complaints } = await kubeglass.open({ first: true, reducedMotion: true }, '#lesson=node-dies');
   await page.getByRole('region', { name: 'Lesson' }).waitFor();
   await isReady(page);
   await page.getByRole('tab', { name: 'Terminal' }).click();

@@ -35,14 +35,14 @@ interface LayoutShift {
 /** `window.kubeglass`: what is evaluated runs in the page. */
 declare const kubeglass: Scripting;
 
-/** Waits until the first world is on the screen. */
-export async function isReady(page: Page): Promise<void> {
+/** Waits until the first world is on the screen. `nodes` includes the control plane's. */
+export async function isReady(page: Page, nodes = 4): Promise<void> {
   await page
     .getByRole('region', { name: 'Stage' })
     .or(page.getByRole('region', { name: '스테이지' }))
     .first()
     .waitFor();
-  await page.evaluate(() => kubeglass.when((state) => state.ready && state.nodes === 4));
+  await page.evaluate((count) => kubeglass.when((state) => state.ready && state.nodes === count), nodes);
 }
 
 /** Waits until a session of any size is on the screen. */

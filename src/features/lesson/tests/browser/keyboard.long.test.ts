@@ -13,7 +13,7 @@ afterAll(() => kubeglass.close());
 test('Run leaves the focus in the step, and Ctrl+K and Escape lead out of the terminal', async () => {
   const { page, complaints } = await kubeglass.open({ first: true, reducedMotion: true }, '#lesson=pod-dies');
   const [inStep, inTerminal] = [lesson(page).locator(':focus'), page.locator('.xterm textarea:focus')];
-  await says(page, 'What happens if you delete a pod?');
+  await says(page, 'What does a replacement keep?');
   for (const key of ['ArrowDown', 'Enter']) await page.keyboard.press(key);
   await inStep.filter({ hasText: 'Run' }).waitFor();
   await page.keyboard.press('Enter');
