@@ -111,7 +111,7 @@ test('at 1280×720 a lesson, the inspector and the terminal are all in view, and
   expect(await findings(page)).toEqual([]);
   await openTab(page, 'Learn');
   await lesson.waitFor({ state: 'hidden' });
-  expect(await stageBox(page)).toEqual(box);
+  expect(await page.locator('#stage').boundingBox()).toEqual(box);
   await press(page, 'Close Learn');
   await typed.waitFor();
   expect(await lessonElement!.isVisible()).toBe(true);

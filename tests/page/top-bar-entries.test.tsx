@@ -1,5 +1,6 @@
 import { act, screen, waitFor } from '@testing-library/react';
 import { expect, test } from 'vitest';
+import { startPreset } from '../../src/app/shell/cluster-editor/start-preset.ts';
 import { navigate, store } from '../../src/app/state/index.ts';
 import { openApp } from '../harness/app.tsx';
 import { click, find, press, region, shows } from '../harness/app/find.ts';
@@ -27,7 +28,12 @@ test('every entry of the top bar closes with its button, Escape or its tab, and 
 
 test('Learn closes when the user asks for something that it would hide', async () => {
   await openApp();
-  for (const ask of [() => store().offerLine(), () => navigate({ view: 'app' }), () => navigate({ mode: 'text' })]) {
+  for (const ask of [
+    () => startPreset('ha'),
+    () => store().offerLine(),
+    () => navigate({ view: 'app' }),
+    () => navigate({ mode: 'text' }),
+  ]) {
     await click('tab', 'Learn');
     await region('Course');
     act(ask);

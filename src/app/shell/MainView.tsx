@@ -13,6 +13,7 @@ import { StepBar } from './timeline/StepBar.tsx';
 import { ToPresent } from './timeline/Timeline.tsx';
 import { useFileDrop } from './useFileDrop.ts';
 import { useIsRewound } from './useIsRewound.ts';
+import { useScreen } from './useScreen.ts';
 import { Slot } from '../feature-api/Slot.tsx';
 
 const Explore = lazy(() => import('../views/explore/Explore.tsx').then((module) => module.Explore));
@@ -66,7 +67,9 @@ export function MainView({ isNarrow, isPhone }: { readonly isNarrow: boolean; re
 
 function CloseExplore() {
   const name = useTexts('shell').t('rail.tabs.explore');
-  const passesEscape = (): boolean => store().selection.getState().selected !== null;
+  const { isStacked } = useScreen();
+  // In a sheet, Escape closes the inspector first.
+  const passesEscape = (): boolean => isStacked && store().selection.getState().selected !== null;
   return <RailClose tab="explore" name={name} onClose={showStage} passesEscape={passesEscape} />;
 }
 

@@ -10,6 +10,7 @@ import { navigate, pageState, store } from '../../state/index.ts';
 import { noteVisit } from '../../state/navigation/cluster-visit.ts';
 import { freshSession } from '../../state/session/index.ts';
 import { randomSeed, startShop } from '../../state/activities/start-shop.ts';
+import { closePane } from '../column/panes.ts';
 import { presetOf, type MenuPresetId } from './presets.ts';
 
 const isLive = (id: MenuPresetId): id is LivePresetId => id in livePresets;
@@ -21,6 +22,7 @@ export function startPreset(id: MenuPresetId): void {
   const session = freshSession(randomSeed(), presetOf(id));
   // A preset has no objects for Explore to show.
   if (pageState.getState().mode !== 'text') navigate({ mode: 'stage' });
+  if (store().settings.getState().railTab === 'learn') closePane('rail');
   noteVisit(store(), session);
   store().start(session);
 }

@@ -38,8 +38,9 @@ function columnPanes({ open, guide, maximized, room, isCollapsed }: PaneFacts): 
  * running lesson, story or activity.
  */
 export function visiblePanes(facts: PaneFacts): readonly Pane[] {
-  if (facts.isLearnOpen) return ['rail'];
   const docked: readonly Pane[] = facts.room === 'docked' && facts.open.includes('drawer') ? ['drawer'] : [];
+  // A docked drawer stays behind Learn, so that the stage keeps its size.
+  if (facts.isLearnOpen) return ['rail', ...docked];
   const chosen = [...columnPanes({ ...facts, open: facts.open.filter((pane) => !docked.includes(pane)) }), ...docked];
   return TOP_TO_BOTTOM.filter((pane) => chosen.includes(pane));
 }

@@ -12,10 +12,12 @@ import './learn.css';
 function closeOnRequest(close: () => void): () => void {
   const { navigation, view } = store();
   const stops = [
-    pageState.subscribe(({ paneOrder, mode }, before) => {
-      if ((paneOrder !== before.paneOrder && paneOrder[0] !== 'rail') || (mode !== before.mode && mode !== 'stage'))
-        close();
-    }),
+    pageState.subscribe(
+      ({ paneOrder }, before) => paneOrder !== before.paneOrder && paneOrder[0] !== 'rail' && close(),
+    ),
+    pageState.subscribe(
+      ({ mode, dialog }, before) => ((mode !== before.mode && mode !== 'stage') || dialog === 'topology') && close(),
+    ),
     view.subscribe(() => navigation.isChosen && close()),
     sentCommand.subscribe(close),
   ];
