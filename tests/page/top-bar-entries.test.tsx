@@ -29,7 +29,7 @@ test('every entry of the top bar closes with its button, Escape or its tab, and 
 test('Learn closes when the user asks for something that it would hide', async () => {
   await openApp();
   for (const ask of [
-    () => startPreset('ha'),
+    () => startPreset('one'),
     () => store().offerLine(),
     () => navigate({ view: 'app' }),
     () => navigate({ mode: 'text' }),

@@ -10,7 +10,6 @@ import { navigate, pageState, store } from '../../state/index.ts';
 import { noteVisit } from '../../state/navigation/cluster-visit.ts';
 import { freshSession } from '../../state/session/index.ts';
 import { randomSeed, startShop } from '../../state/activities/start-shop.ts';
-import { closePane } from '../column/panes.ts';
 import { presetOf, type MenuPresetId } from './presets.ts';
 
 const isLive = (id: MenuPresetId): id is LivePresetId => id in livePresets;
@@ -22,7 +21,8 @@ export function startPreset(id: MenuPresetId): void {
   const session = freshSession(randomSeed(), presetOf(id));
   // A preset has no objects for Explore to show.
   if (pageState.getState().mode !== 'text') navigate({ mode: 'stage' });
-  if (store().settings.getState().railTab === 'learn') closePane('rail');
+  const { railTab, change } = store().settings.getState();
+  if (railTab === 'learn') change({ railTab: '' });
   noteVisit(store(), session);
   store().start(session);
 }
