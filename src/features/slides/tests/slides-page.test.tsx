@@ -102,7 +102,7 @@ test('a lesson is inserted as slides, each at its own moment and in order', asyn
   await click('radio', new RegExp(`^${builtInLesson(FIRST_LESSON).text.title}`));
   await press('Insert');
   const moments: number[] = [];
-  for (const name of [/etcd stores the change/, /The scheduler picks/, /The kubelet starts the pod/]) {
+  for (const name of [/etcd stores the change/, /The scheduler picks/, /The node starts the container/]) {
     await shows(name, panel);
     await press(name, panel);
     await waitFor(() =>
