@@ -5,6 +5,7 @@ import { experimentsFeature } from './experiments/feature.ts';
 import { homeworkFeature } from './homework/feature.ts';
 import { importFeature } from './import/feature.ts';
 import { lessonFeature } from './lesson/feature.ts';
+import { recallFeature } from './recall/feature.ts';
 import { rolesFeature } from './roles/feature.ts';
 import { shareFeature } from './share/feature.ts';
 import { slidesFeature } from './slides/feature.ts';
@@ -21,6 +22,7 @@ export const features: readonly Feature[] = [
   shareFeature,
   homeworkFeature,
   slidesFeature,
+  recallFeature,
   importFeature,
   drillFeature,
   classroomFeature,

@@ -17,6 +17,8 @@ import { loadLesson } from '../../src/features/lesson/page/course/load.ts';
 import { addOwnLesson } from '../../src/features/lesson/page/course/own-lessons.ts';
 import { resumeLesson } from '../../src/features/lesson/page/progress/place.ts';
 import { Player } from '../../src/features/lesson/page/player/player.ts';
+import { startReview } from '../../src/features/recall/page/review.ts';
+import { startRound } from '../../src/features/recall/page/start.ts';
 import { stormOf } from '../../src/features/storm/logic/draw.ts';
 import { readyStories } from '../../src/features/story/page/ready.ts';
 import { startReadyStory } from '../../src/features/story/page/start-ready.ts';
@@ -63,6 +65,8 @@ const starts: Record<Kind, (store: Store) => unknown> = {
   homework: () => startHomework(web, { source, translation: '' }, 'Ada'),
   'hand-in': () => openReplay(web, { id: 1, source: 'grace.json', name: 'Grace', handIn }),
   story: () => startReadyStory(readyStories[0]!),
+  recall: () => startRound('scale-up'),
+  review: () => startReview(['nine-steps/request']),
   drill: (store) => showNodeFailure(store),
   storm: (store) => store.start(stormOf(DAY)),
 };

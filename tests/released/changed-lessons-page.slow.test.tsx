@@ -4,8 +4,8 @@ import { navigate, store } from '../../src/app/state/index.ts';
 import { activePlayer } from '../../src/features/lesson/page/player/active-player.ts';
 import { loadLesson } from '../../src/features/lesson/page/course/load.ts';
 import { replacedSteps } from '../../src/features/lesson/page/course/released-steps.ts';
-import { saveProgress } from '../../src/features/lesson/page/progress/progress.ts';
-import { loadQuestions } from '../../src/features/lesson/page/review/missed.ts';
+import { progress, saveProgress } from '../../src/features/lesson/page/progress/progress.ts';
+import { findQuestion } from '../../src/features/recall/page/review.ts';
 import { unfinishedAt } from '../../src/features/lesson/page/progress/stored-unfinished.ts';
 import { updatePlace } from '../../src/features/lesson/page/updated/index.ts';
 import { lessonShows, says } from '../../src/features/lesson/tests/lesson-page.ts';
@@ -106,12 +106,13 @@ test('a teacher who chooses the changed lesson can grade with the version that w
 });
 
 test.each([
-  ['question', { pod: 'web-1' }, [1]],
-  ['question', {}, []],
-  ['predict', {}, []],
-])('a review of the missed step %s with the values %j asks the steps %j', async (id, values, asked) => {
+  ['question', { pod: 'web-1' }, 1],
+  ['question', {}, 1],
+  ['predict', {}, undefined],
+])('a review of the missed step %s with the values %j asks the step %j', async (id, values, asked) => {
   await openApp();
   const key = `nine-steps/${id}`;
   act(() => saveProgress({ finished: {}, review: { [key]: { missed: true, atMs: Date.now() + 1, values } } }));
-  expect((await loadQuestions([key])).map(({ at }) => at)).toEqual(asked);
+  expect((await findQuestion(key))?.at).toBe(asked);
+  expect(progress().getState().review![key]!.missed).toBe(asked !== undefined);
 });

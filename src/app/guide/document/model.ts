@@ -60,6 +60,8 @@ export interface Question {
   readonly solution?: Pick<Question, 'correct' | 'explanation'> | undefined;
   /** Offers the choices that have a `target` on the stage too. */
   readonly OnStage?: ComponentType<QuestionFormProps> | undefined;
+  /** What the stage says if something else is selected there. */
+  readonly notAChoice?: string;
   /** Selecting a choice on the stage submits it too, because a wrong one can be corrected. */
   readonly isImmediate?: boolean;
   /** Next skips the question, and keeps the focus. */

@@ -121,6 +121,7 @@ export const notices = {
     course: 'There is no course called “{{name}}”. Choose a lesson under Learn.',
     view: 'There is no view called “{{name}}”. Set “view” to one of these: {{names}}.',
     story: 'There is no story called “{{name}}”. Choose one under Learn.',
+    recall: 'There is no round called “{{name}}”. Choose one under Learn.',
     start: 'There is no cluster called “{{name}}”. Choose one from the menu at the top.',
     version: "The Kubernetes version in “{{name}}” isn't simulated. Use one of these: {{names}}.",
   },

@@ -119,6 +119,7 @@ export const notices: Translation<typeof english> = {
     course: '“{{name}}” 코스가 없습니다. 배우기에서 레슨을 고르세요.',
     view: '“{{name}}” 보기는 없습니다. “view”에 다음 중 하나를 쓰세요: {{names}}',
     story: '“{{name}}” 과정이 없습니다. 배우기의 과정 따라가기에서 고르세요.',
+    recall: '“{{name}}” 라운드가 없습니다. 배우기에서 고르세요.',
     start: '“{{name}}” 클러스터가 없습니다. 위쪽 메뉴에서 클러스터를 고르세요.',
     version: '“{{name}}”의 쿠버네티스 버전은 시뮬레이션되지 않습니다. 다음 중 하나를 쓰세요: {{names}}',
   },

@@ -3,6 +3,7 @@ import {
   type ActionKind,
   type ActionRecord,
   type ActionStep,
+  type ActionWait,
   type StepKind,
   type WaitKind,
 } from '../../../protocol/index.ts';
@@ -227,6 +228,16 @@ function textOf(action: ActionRecord, step: ActionStep, voice: Voice): string {
     controller: controllerIn(params['controller'], voice),
     ...values,
   });
+}
+
+/** A step in words, even one that the list leaves out. In a rollout, it's about the first pod. */
+export const stepText = (action: ActionRecord, step: ActionStep, voice: Voice): string =>
+  textOf(action, isInRounds(action) ? firstOf(step) : step, voice);
+
+/** What doesn't happen because of an obstacle, and until when. */
+export function blockedText(wait: ActionWait, voice: Voice): string {
+  const values = { pods: podsIn(wait, voice), until: say(voice, `blocked.until.${wait.obstacle}`) };
+  return say(voice, `blocked.${wait.kind}`, { ...values, defaultValue: say(voice, 'blocked.other', values) });
 }
 
 /** Whether a rollout goes through its steps for several pods. Their totals would suggest the wrong order. */

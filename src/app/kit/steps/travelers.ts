@@ -56,7 +56,8 @@ export function shownTrips(store: Store): TripRecord[] {
   if (!motion.drawn.trips || store.isInClass || store.world.isConcealed) return [];
   const moving = trips.at(travelUs(store)).filter(({ key }) => store.world.filter.shows(key));
   if (moving.length === 0) return moving;
-  const { awaitsAnswer, isAsking, previousSlideUs, moment } = highlight.getState();
+  const { awaitsAnswer, asksForActor, isAsking, previousSlideUs, moment } = highlight.getState();
+  if (asksForActor) return moving;
   if (moment) return moving.filter(({ group }) => group === moment.trip?.group || group === moment.from?.trip?.group);
   const { scene, story } = storyPlayer.state.getState();
   const { change, live, shown, open } = store.deck.state.getState();

@@ -15,9 +15,12 @@ export interface BodyProps extends Size {
 /** The height of the line that says what a component is for, in pixels. */
 export const ROLE_HEIGHT = 17;
 
-/** Whether a lesson's task is to stop the right component, which the cards' captions would give away. */
-export const useHidesRoles = (): boolean =>
-  useStore(useAppStore().lesson, ({ faults = [] }) => faults.includes('stop'));
+/** Whether the learner has to stop or name the right component, which the cards' captions would give away. */
+export function useHidesRoles(): boolean {
+  const { lesson, highlight } = useAppStore();
+  const isAsked = useStore(highlight, ({ asksForActor }) => asksForActor === true);
+  return useStore(lesson, ({ faults = [] }) => faults.includes('stop')) || isAsked;
+}
 
 export function Role({ role }: Pick<BodyProps, 'role'>) {
   const visibility = useHidesRoles() ? 'hidden' : undefined;

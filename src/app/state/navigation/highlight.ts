@@ -42,6 +42,8 @@ export interface HighlightState {
   readonly setupUntilUs?: number | undefined;
   /** A slide has asked for a prediction, so the stage doesn't announce what will happen. */
   readonly awaitsAnswer?: boolean;
+  /** The learner names who acts next. Travelers are drawn even so, but nothing says what a component is for. */
+  readonly asksForActor?: boolean;
   /** A lesson's step asks a question, which a traveler or an action's numbers could answer. */
   readonly isAsking?: boolean;
   /** A goal is solved, so the stage shows the result and not the alternatives. */

@@ -18,7 +18,7 @@ export interface Asked {
   readonly at?: number | { readonly unreadable: string };
 }
 
-const OPENS = /^(s|z|start|lesson|course|slides|story|storm|open|md|exam|curriculum|homework|handin)=/;
+const OPENS = /^(s|z|start|lesson|course|slides|story|recall|storm|open|md|exam|curriculum|homework|handin)=/;
 /** Matches a link that contains a lesson or names a lesson file. */
 export const OWN_LESSON = /^#(md=|open=.*\.md($|\?|%3F))/i;
 /** `80`, `1:20`, `0:01:20.35`: hours and minutes may be left out. */

@@ -14,6 +14,10 @@ declare module '../../../app/feature-api/feature.ts' {
   interface SlotProps {
     /** Below the checklist of a task, which started at `sinceUs`. */
     readonly lessonTask: { readonly sinceUs: number };
+    /** After a lesson, and beside the first hour in Learn. */
+    readonly reviewOffer: object;
+    /** The last rows of the first hour's list in Learn. */
+    readonly hourRow: object;
   }
 
   interface Feature {
@@ -25,6 +29,8 @@ declare module '../../../app/feature-api/feature.ts' {
     readonly HandInPage?: ComponentType<{ readonly run: AttemptController }>;
     /** Opens a lesson file that is written as a deck. Resolves to true if it did. */
     readonly presentLesson?: (key: string) => Promise<boolean | undefined>;
+    /** What a learner does after the last lesson of the first hour. Its texts are lazy. */
+    readonly hourExercise?: () => { readonly text: string; readonly label: string; readonly run: () => void };
     readonly playToStep?: LazyModule<PlayToStep>;
   }
 }

@@ -26,4 +26,8 @@ export { namesIn } from './player/step-names.ts';
 export { keepsPanel } from './player/step-panel.ts';
 export { explainedFromUs } from './player/step-period.ts';
 export { WhatHappened } from './guide/WhatHappened.tsx';
+export { ShownMessage } from './guide/ShownMessage.tsx';
+export { StageChoices } from './stage-choices/StageChoices.tsx';
+export { recordAnswer, recordAttempt } from './progress/missed.ts';
+export { progress, saveProgress, type Progress } from './progress/progress.ts';
 export { FieldSlider } from './guide/FieldSlider.tsx';

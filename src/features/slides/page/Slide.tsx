@@ -12,7 +12,8 @@ import { figureDocument, figureShownBy, shownFigure } from './figure.ts';
 import { useHiddenCountdowns } from './useHiddenCountdowns.ts';
 import { useSlide } from './useSlide.ts';
 import { playerOf } from './deck-player.ts';
-import { contextOf, NO_SLIDE, type SlideContext } from './slide-context.ts';
+import { contextOf } from './slide-context.ts';
+import { useComparison, useSubjects } from './slide-stage.ts';
 import { VoteControls } from './VoteControls.tsx';
 import { usePoll } from './votes.ts';
 import { FieldSlider, WhatHappened } from '../../lesson/page/index.ts';
@@ -72,19 +73,6 @@ export function Slide({ presenting }: { readonly presenting: boolean }) {
     leave: presenting ? undefined : { label: t('leave'), run: leave },
   };
   return <DocumentView document={figureDocument(slides, { title, blocks }, language) ?? document} />;
-}
-
-/** Tells the stage what to draw and highlight. */
-function useSubjects({ shown, offered, explainsFromUs, previousSlideUs, awaitsAnswer = false }: SlideContext): void {
-  useEffect(() => {
-    const { highlight } = store();
-    highlight.setState({ shown, offered, explainsFromUs, previousSlideUs, awaitsAnswer });
-    return () => highlight.setState(NO_SLIDE);
-  }, [shown, offered, explainsFromUs, previousSlideUs, awaitsAnswer]);
-}
-
-function useComparison(isOpen: boolean): void {
-  useEffect(() => (isOpen ? store().navigation.borrow({ mode: 'platforms' }) : undefined), [isOpen]);
 }
 
 /** Hides the stage until the next key press or click. */

@@ -15,7 +15,15 @@ import {
   subjectOf,
   type Voice,
 } from '../../../kit/steps/names.ts';
-import { doneSteps, isBlocked, isOfOneNode, listsWait, shortTime, type ListedStep } from '../../../kit/steps/steps.ts';
+import {
+  blockedText,
+  doneSteps,
+  isBlocked,
+  isOfOneNode,
+  listsWait,
+  shortTime,
+  type ListedStep,
+} from '../../../kit/steps/steps.ts';
 
 export interface Words {
   readonly title: string;
@@ -119,10 +127,7 @@ export function waitWords(action: ActionRecord, facts: StatusFacts, voice: Voice
 function waitText(action: ActionRecord, wait: ActionWait, facts: StatusFacts, voice: Voice): string {
   const { kind, obstacle, dueUs, objects } = wait;
   const values = valuesOf(action, wait, voice);
-  if (obstacle) {
-    const until = say(voice, `blocked.until.${obstacle}`);
-    return say(voice, `blocked.${kind}`, { ...values, until, defaultValue: say(voice, 'blocked.other', { until }) });
-  }
+  if (obstacle) return blockedText(wait, voice);
   if (kind === 'notice' && !isOfOneNode(action))
     return say(voice, 'wait.noticeNamed', { node: noticeOf(action, facts)?.node ?? nodesIn(objects, voice) });
   if (kind === 'evict' && dueUs !== undefined) return say(voice, 'wait.evictAt', values);

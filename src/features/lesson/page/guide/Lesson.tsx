@@ -1,9 +1,8 @@
-import { useEffect, useMemo, useState } from 'react';
+import { useEffect, useState } from 'react';
 import { useStore } from 'zustand';
 import { TOUR } from '../../logic/first-lessons.ts';
 import { isDeck, isTask } from '../../logic/lesson.ts';
 import type { Failure } from '../../logic/playthrough.ts';
-import type { MessageRecord } from '../../../../protocol/index.ts';
 import { findEntry } from '../course/catalog.ts';
 import { entryAfter, milestoneOf } from '../course/chapters.ts';
 import { loadedLesson, loadLesson, prefetchLesson, textIn, type LoadedLesson } from '../course/load.ts';
@@ -18,7 +17,6 @@ import {
   type Block,
   type GuideDocument,
 } from '../../../../app/guide/document/model.ts';
-import { useScene } from '../../../story/page/useScene.ts';
 import { activePlayer } from '../player/active-player.ts';
 import { buttonBlock, rewindAction, stepControls } from './controls.tsx';
 import { diagnosisOf, scoreOf, stepText, verdictBefore } from './document.ts';
@@ -30,7 +28,7 @@ import { endingOf, type Exits } from './ending.tsx';
 import { interludeOf } from './interlude.ts';
 import { Player } from '../player/player.ts';
 import { progress, saveProgress } from '../progress/progress.ts';
-import { sceneOf } from '../player/scene.ts';
+import { ShownMessage } from './ShownMessage.tsx';
 import { checklists } from '../task-tests/load.ts';
 import { usePublishedStep } from '../player/usePublishedStep.ts';
 import { leaveActivity } from '../../../../app/state/activities/activity-switch.ts';
@@ -170,13 +168,6 @@ function StartOverDialog({ player, onClose }: { readonly player: Player; readonl
       </div>
     </Dialog>
   );
-}
-
-function ShownMessage({ message }: { readonly message: MessageRecord }) {
-  const scene = useMemo(() => sceneOf(message, store().marks), [message]);
-  useScene(scene, true);
-  useEffect(() => () => store().storyPlayer.over(), [scene]);
-  return null;
 }
 
 /** Says why the stage isn't showing the present. */

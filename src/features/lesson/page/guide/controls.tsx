@@ -1,6 +1,6 @@
 import { actionOf } from '../../logic/actions.ts';
 import { keyOf } from '../../logic/conditions/objects.ts';
-import { isScored, isTask, type Step, type TextBlock } from '../../logic/lesson.ts';
+import { isTask, type Step, type TextBlock } from '../../logic/lesson.ts';
 import { effectUsIn } from '../../logic/pacing.ts';
 import { fill, fillAll } from '../../logic/values.ts';
 import { translate, type Language } from '../../../../app/i18n/index.ts';
@@ -13,7 +13,7 @@ import { FieldSlider } from './FieldSlider.tsx';
 import { actionBlock } from './action-block.ts';
 import type { Player } from '../player/player.ts';
 import { questionOf, withTargets } from './question.ts';
-import { recordAnswer } from '../review/missed.ts';
+import { recordAnswer } from '../progress/missed.ts';
 import { hasChecklist, isGoal, isSolvedByButtons } from '../../logic/goal.ts';
 import { checklists } from '../task-tests/load.ts';
 import { lazyAction } from '../../../../app/ui/lazy.tsx';
@@ -108,8 +108,7 @@ function questionBlock(player: Player, step: Step, language: Language): Question
     ...(waiting === 'no' ? withTargets(question, step, valuesOf(player)) : question),
     onAnswer: (choice) => {
       player.answer(Number(choice));
-      const isCorrect = step.choices![Number(choice)]!.correct === true;
-      if (isScored(step) && question.answer === undefined) recordAnswer(lesson, at, isCorrect, valuesOf(player));
+      if (question.answer === undefined) recordAnswer(lesson, at, Number(choice));
       // The cluster answers a prediction in a later step.
       if (step.predict) player.next();
     },

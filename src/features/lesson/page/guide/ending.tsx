@@ -7,6 +7,8 @@ import {
   type GuideDocument,
   type GuideStep,
 } from '../../../../app/guide/document/model.ts';
+import { contributions } from '../../../../app/feature-api/index.ts';
+import { Slot } from '../../../../app/feature-api/Slot.tsx';
 import { showGuide, closePane } from '../../../../app/shell/column/panes.ts';
 import { stayInCluster } from '../../../../app/state/activities/activity-switch.ts';
 import { store } from '../../../../app/state/index.ts';
@@ -16,7 +18,6 @@ import { partTitle } from '../map/useCourse.ts';
 import { activePlayer } from '../player/active-player.ts';
 import type { Player } from '../player/player.ts';
 import { progress } from '../progress/progress.ts';
-import { ReviewOffer } from '../review/ReviewOffer.tsx';
 
 export interface Exits {
   readonly onLesson: (id: string | null) => void;
@@ -42,22 +43,29 @@ export function endingOf(player: Player, summary: GuideStep, exits: Exits, langu
   const [milestone, following] = [milestoneOf(key, finished), entryAfter(key, finished)];
   if (milestone && !player.state.getState().isFinished)
     return { step: summary, next: { label: t('finish'), run: () => finish(player) } };
-  const offers: Block[] = [
-    { kind: 'actions', actions: [{ label: t('stay'), run: () => stayInCluster(store()) }] },
-    { kind: 'figure', content: <ReviewOffer /> },
-  ];
   const next = following
     ? {
         label: t(following.chapter === 'challenges' ? 'nextChallenge' : 'nextLesson'),
         run: () => exits.onLesson(following.id),
       }
     : { label: t(milestone ? 'chooseTopic' : 'allLessons'), run: exits.onLearn };
+  const exercise = milestone?.part.id === 'hour' && !following ? contributions('hourExercise')[0]?.() : undefined;
+  const offers: Block[] = [
+    ...paragraphs(exercise?.text),
+    { kind: 'actions', actions: [exercise ? next : { label: t('stay'), run: () => stayInCluster(store()) }] },
+    { kind: 'figure', content: <Slot name="reviewOffer" /> },
+  ];
   if (milestone) {
     const back = {
       label: translate('guide', language)('back'),
       run: () => player.state.setState({ isFinished: false }),
     };
-    return { step: extended(milestoneStep(milestone, language), offers), notice: undefined, back, next };
+    return {
+      step: extended(milestoneStep(milestone, language), offers),
+      notice: undefined,
+      back,
+      next: exercise ?? next,
+    };
   }
   const done: Block = { kind: 'verdict', correct: true, text: t(isChallenge ? 'challengeComplete' : 'complete') };
   const upNext = paragraphs(following && t('upNext', { title: following.title[language] }));

@@ -1,12 +1,12 @@
 import { useEffect } from 'react';
 import { TOUR } from '../../logic/first-lessons.ts';
+import { Slot } from '../../../../app/feature-api/Slot.tsx';
 import { useLanguage, useTexts } from '../../../../app/i18n/index.ts';
 import { Button } from '../../../../app/ui/index.ts';
 import type { CatalogEntry } from '../course/catalog.ts';
 import { challenges, chapters, hour } from '../course/chapters.ts';
 import { prefetchLesson } from '../course/load.ts';
 import { ExamList } from '../exams/ExamList.tsx';
-import { ReviewOffer } from '../review/ReviewOffer.tsx';
 import { OpenLesson } from '../guide/view.tsx';
 import { activePlayer } from '../player/active-player.ts';
 import { ChapterPicture } from './ChapterPicture.tsx';
@@ -78,11 +78,12 @@ function Hour({ course }: { readonly course: Course }) {
             {tLesson('course.tour')}
           </button>
         )}
-        <ReviewOffer />
+        <Slot name="reviewOffer" />
       </div>
       <div>
         <p className="course__status">{partStatus(hour, course, tLesson)}</p>
         <Entries entries={hour.entries} course={course} />
+        <Slot name="hourRow" />
       </div>
       <HourPicture />
     </section>

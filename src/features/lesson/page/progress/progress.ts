@@ -14,14 +14,14 @@ export interface Finish {
 interface Attempt {
   readonly missed: boolean;
   readonly atMs: number;
-  /** The lesson's values that the question's text uses. */
+  /** Empty, because a review plays the lesson again. Earlier releases reject an entry without it. */
   readonly values: Values;
 }
 
 export interface Progress {
-  /** By the id of the lesson. */
+  /** By the id of the lesson, or `recall:ROUND`. */
   readonly finished: Readonly<Record<string, Finish>>;
-  /** By `LESSON/STEP`. */
+  /** By `LESSON/STEP`, or `recall:ROUND`. */
   readonly review?: Readonly<Record<string, Attempt>>;
 }
 

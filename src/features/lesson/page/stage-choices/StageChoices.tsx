@@ -50,7 +50,7 @@ export function StageChoices({ question, selected, onSelect }: QuestionFormProps
     if (pressed?.missedAt === moment && pressed.element.isConnected)
       return (
         <Note stage={host} targets={targets} element={pressed.element} state="open">
-          {t('choices.missed')}
+          {question.notAChoice ?? t('choices.missed')}
         </Note>
       );
     const id = verdictOf(question) === 'solution' ? correct : isOpen(question) ? (selected ?? answer) : answer;

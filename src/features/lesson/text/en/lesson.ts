@@ -84,16 +84,6 @@ export const lesson = {
   nextChallenge: 'Next challenge',
   nextLesson: 'Next lesson',
   allLessons: 'All lessons',
-  review: {
-    title: 'Review',
-    offer_one: 'Try a question that you missed earlier.',
-    offer_other: 'Try {{count}} questions that you missed earlier.',
-    place: 'Question {{current}} of {{total}}',
-    loading: 'Loading the questions…',
-    failed: "The questions couldn't be loaded. Check your connection and reload the page.",
-    outdated: 'The lessons have changed and no longer ask these questions.',
-    close: 'Close',
-  },
   course: {
     continueOwn: 'Continue “{{title}}”',
     label: 'Course',

@@ -86,16 +86,6 @@ export const lesson: Translation<typeof english> = {
   nextChallenge: '다음 도전 과제',
   nextLesson: '다음 레슨',
   allLessons: '모든 레슨',
-  review: {
-    title: '복습',
-    offer_one: '전에 틀린 문제 {{count}}개를 다시 풀어 보세요.',
-    offer_other: '전에 틀린 문제 {{count}}개를 다시 풀어 보세요.',
-    place: '{{total}}문제 중 {{current}}번',
-    loading: '문제를 불러오고 있습니다…',
-    failed: '문제를 불러오지 못했습니다. 연결을 확인하고 페이지를 새로 고치세요.',
-    outdated: '레슨이 바뀌어 이 문제들은 더 이상 나오지 않습니다.',
-    close: '닫기',
-  },
   course: {
     continueOwn: '“{{title}}” 이어서 하기',
     label: '코스',

@@ -3,7 +3,7 @@ import { useStore } from 'zustand';
 import { LectureButton } from '../LectureButton.tsx';
 import { useTexts } from '../../../../app/i18n/index.ts';
 import { presentedTextSize } from '../../../../app/kit/look/viewport.ts';
-import { navigate, pageState, store, useCurrentActivity, type Pane } from '../../../../app/state/index.ts';
+import { navigate, pageState, store, type Pane } from '../../../../app/state/index.ts';
 import {
   useKeyBindings,
   enterFullScreen,
@@ -20,7 +20,7 @@ import { useStillness } from './useStillness.ts';
 import { ColumnToggle } from '../../../../app/shell/column/ColumnToggle.tsx';
 import { closePane } from '../../../../app/shell/column/panes.ts';
 import { Clock } from '../../../../app/shell/timeline/TimeControls.tsx';
-import { findDialog } from '../../../../app/feature-api/index.ts';
+import { findDialog, useOpenSources } from '../../../../app/feature-api/index.ts';
 import { openNotes } from '../notes.ts';
 import { SlidePlace } from './SlidePlace.tsx';
 import { PlaybackButtons } from './PlaybackButtons.tsx';
@@ -120,9 +120,8 @@ function useMinText(): void {
 /** Offers the built-in lecture to a presenter who has no slides, lesson or story to show. */
 function LectureOffer() {
   const hasSlides = useStore(store().playback, (state) => state.ownBookmarks.length > 0);
-  const hasLesson = useCurrentActivity().lesson !== undefined;
-  const hasStory = useStore(store().storyPlayer.state, ({ story }) => Boolean(story));
-  if (hasSlides || hasLesson || hasStory) return null;
+  const isTaught = useOpenSources().some(({ role }) => role === 'lesson' || role === 'story');
+  if (hasSlides || isTaught) return null;
   return (
     <span className="presenter__lecture">
       <LectureButton />

@@ -1,0 +1,93 @@
+import { useMemo } from 'react';
+import { letterOf, type Question } from '../../../app/guide/document/model.ts';
+import { GlossaryContext, Text } from '../../../app/guide/document/Text.tsx';
+import { useLanguage, useTexts } from '../../../app/i18n/index.ts';
+import { useKeyBindings } from '../../../app/ui/index.ts';
+import { StageChoices } from '../../lesson/page/index.ts';
+import { missesAt, type Attempt } from '../logic/attempt.ts';
+import type { Chain } from '../logic/chain.ts';
+import { COMPONENTS, detailsOf, MANAGER, type Pick } from '../logic/picks.ts';
+import { feedbackText, pickText } from './words.ts';
+
+interface PicksProps {
+  readonly chain: Chain;
+  readonly attempt: Attempt;
+  /** Undefined while a step plays. */
+  readonly onPick: ((pick: Pick) => void) | undefined;
+}
+
+/** The components on the stage. Selecting one there is the same as selecting its button. */
+function OnStage({ attempt: { component, latest }, onPick, note }: PicksProps & { readonly note: string | undefined }) {
+  const { t } = useTexts('recall');
+  const choices = useMemo(() => COMPONENTS.map((id) => ({ id, text: id, target: id })), []);
+  const answer = component ?? latest?.pick.component;
+  const question: Question = {
+    ...{ kind: 'question', label: t('title'), choices, answer, explanation: note, notAChoice: t('carriers') },
+    correct: component ?? (latest?.aside && answer),
+    canRetry: component === undefined && latest !== undefined,
+    isImmediate: true,
+    onAnswer: (id) => onPick?.({ component: id }),
+  };
+  return (
+    <StageChoices question={onPick ? question : { ...question, answer: '' }} selected={undefined} onSelect={() => {}} />
+  );
+}
+
+/** The question about the next step: first the component, by letter, and then its detail, by number. */
+export function Picks(props: PicksProps) {
+  const { chain, attempt, onPick } = props;
+  const [{ t }, language] = [useTexts('recall'), useLanguage()];
+  const { at, component, latest } = attempt;
+  const picks: readonly Pick[] = component
+    ? detailsOf(component).map((detail) => ({ component, detail }))
+    : COMPONENTS.map((one) => ({ component: one }));
+  const keyAt = (index: number): string => (component ? String(index + 1) : letterOf(index));
+  // A letter selects another component while the details are listed, too.
+  const byKey = [
+    ...COMPONENTS.map((one, index) => [letterOf(index), { component: one }] as const),
+    ...picks.map((pick, index) => [keyAt(index), pick] as const),
+  ];
+  useKeyBindings(
+    'guide',
+    Object.fromEntries(byKey.map(([key, pick]) => [key.toLowerCase(), () => void onPick?.(pick)])),
+  );
+  const node = component?.split('/')[1] ?? '';
+  const question = !component ? t('title') : component === MANAGER ? t('ask.controller') : t('ask.kubelet', { node });
+  const feedback = latest && feedbackText(chain, latest, language);
+  const isMissed = (pick: Pick): boolean =>
+    missesAt(attempt, at).some((miss) => miss.component === pick.component && miss.detail === pick.detail);
+  return (
+    <div
+      role="group"
+      aria-label={question}
+      className="recall__question"
+      data-control
+      data-playing={!onPick || undefined}
+    >
+      <h3>{question}</h3>
+      <OnStage {...props} note={component ? t('ask.onStage') : undefined} />
+      <div className="recall__picks" data-details={component}>
+        {picks.map((pick, index) => (
+          <button
+            key={`${pick.component} ${pick.detail}`}
+            type="button"
+            aria-disabled={!onPick}
+            aria-keyshortcuts={keyAt(index)}
+            aria-description={isMissed(pick) ? t('wrong') : undefined}
+            data-focus={index === 0 || undefined}
+            data-missed={isMissed(pick) || undefined}
+            // The second click of a double click would answer the next question.
+            onClick={({ detail }) => detail < 2 && onPick?.(pick)}
+          >
+            <b aria-hidden="true">{isMissed(pick) ? '✕' : keyAt(index)}</b>
+            {pickText(pick, language)}
+          </button>
+        ))}
+      </div>
+      <p className="recall__feedback" role="status" data-tone={latest && (latest.aside ? 'true' : 'wrong')}>
+        {latest && !latest.aside && <strong>{t('wrong')} </strong>}
+        <GlossaryContext value={false}>{feedback && <Text text={feedback} />}</GlossaryContext>
+      </p>
+    </div>
+  );
+}

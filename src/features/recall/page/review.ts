@@ -1,0 +1,95 @@
+// Asks what the learner has missed again: a lesson's questions, each with its picture, and whole rounds.
+import type { OwnBookmark } from '../../../protocol/index.ts';
+import { cutAt } from '../../../protocol/teaching/slide-audience.ts';
+import type { GuideDocument } from '../../../app/guide/document/model.ts';
+import { translate, type Language } from '../../../app/i18n/index.ts';
+import { openRail } from '../../../app/shell/column/panes.ts';
+import { leaveActivity } from '../../../app/state/activities/activity-switch.ts';
+import { store } from '../../../app/state/index.ts';
+import type { Visit } from '../../lesson/logic/index.ts';
+import { findEntry, loadLesson, recordAttempt, type LoadedLesson, type Progress } from '../../lesson/page/index.ts';
+import { playUntil } from '../../slides/page/present-lesson.ts';
+import { keyOf, ROUND_IDS } from '../logic/rounds.ts';
+import { enter, openPrepared, startRound, type ReviewPlace } from './start.ts';
+
+declare module '../../../app/state/activities/activity.ts' {
+  interface ActivityKinds {
+    /** A question of a lesson, in the cluster that the lesson has at that step. */
+    review: {
+      readonly review: ReviewPlace;
+      readonly source: LoadedLesson;
+      /** The steps up to the question, and how the stage shows it. */
+      readonly visits: readonly Visit[];
+      readonly slide: OwnBookmark;
+    };
+  }
+}
+
+/** The most questions and rounds in one review. */
+const REVIEW_LENGTH = 5;
+/** A question's cluster runs this long after its moment, so that a message on the stage can arrive. */
+const TAIL_US = 100_000;
+
+const lessonOf = (key: string): string => key.split('/')[0]!;
+const roundIn = (key: string) => ROUND_IDS.find((id) => keyOf(id) === key);
+const tell = (tone: 'info' | 'error', message: string): void =>
+  store().tell({ tone, key: 'refused', params: { message } });
+
+/** The keys of the next review, oldest first. The questions of the open lesson have to wait. */
+export const dueKeys = ({ review = {} }: Progress, openLesson: string | undefined): string[] =>
+  Object.entries(review)
+    .filter(([key, { missed }]) => missed && lessonOf(key) !== openLesson && (roundIn(key) ?? findEntry(lessonOf(key))))
+    .sort(([, one], [, other]) => one.atMs - other.atMs)
+    .slice(0, REVIEW_LENGTH)
+    .map(([key]) => key);
+
+/** The question with a key. If its lesson no longer asks it, it's forgotten. Rejects if the download fails. */
+export async function findQuestion(key: string): Promise<{ lesson: LoadedLesson; at: number } | undefined> {
+  const lesson = await loadLesson(lessonOf(key));
+  const at = lesson?.steps.findIndex(({ id, choices }) => choices && key === `${lesson.key}/${id}`) ?? -1;
+  return lesson && at >= 0 ? { lesson, at } : void recordAttempt(key, true);
+}
+
+async function open(review: ReviewPlace): Promise<void> {
+  const key = review.keys[review.at]!;
+  const round = roundIn(key);
+  if (round) return startRound(round, review);
+  const { lesson, at } = (await findQuestion(key))!;
+  // It reports its own failures.
+  const { made: slide, visits } = await playUntil(lesson, at, 'figure.preparing');
+  if (!slide) return;
+  const cluster = { ...cutAt(slide.cluster!, slide.atUs), playheadUs: slide.atUs + TAIL_US };
+  // The lesson that has just ended would go on in a cluster with its own seed.
+  store().activity.endLesson();
+  if (await openPrepared({ version: 1, ...cluster })) enter({ kind: 'review', review, source: lesson, visits, slide });
+}
+
+/** Opens the first of these questions and rounds. Tells the user if it can't. */
+export async function startReview(due: readonly string[]): Promise<void> {
+  const t = translate('recall');
+  const found = await Promise.all(due.map(async (key) => roundIn(key) ?? findQuestion(key))).catch(() => undefined);
+  if (!found) return tell('error', t('review.failed'));
+  const keys = due.filter((_, at) => found[at]);
+  return keys.length > 0 ? open({ keys, at: 0 }) : tell('info', t('review.outdated'));
+}
+
+export const backToLearn = (): void => void leaveActivity(store()).then(() => openRail('learn'));
+
+/** What a review adds to a question or a round: its place, and the way on once it's answered. */
+export function reviewFrame(
+  { keys, at }: ReviewPlace,
+  isAnswered: boolean,
+  language: Language,
+): Partial<GuideDocument> {
+  const t = translate('recall', language);
+  const [current, total] = [at + 1, keys.length];
+  const next =
+    current < total
+      ? { label: t('review.next'), run: () => void open({ keys, at: current }) }
+      : { label: t('review.done'), run: backToLearn };
+  return {
+    progress: { current, total, label: t('review.place', { current, total }) },
+    leave: { label: t('review.leave'), run: () => void leaveActivity(store()) },
+    ...(isAnswered && { next }),
+  };
+}
