@@ -22,7 +22,7 @@ function Parallel({ chain, attempt, isWhole, at }: ExplanationProps & { readonly
   const asides = chain.asides
     .filter(({ cause, kind, step }) => cause === at && (kind === 'taint' || kind === step?.kind))
     .filter((aside) => isWhole || isNamed(aside))
-    .sort((one, other) => one.atUs - other.atUs);
+    .sort((one, other) => one.atUs - other.atUs || Number(one.kind !== 'taint') - Number(other.kind !== 'taint'));
   if (asides.length === 0) return null;
   return (
     <ul className="recall__parallel" aria-label={t('meanwhile')} data-text={t('meanwhile')}>

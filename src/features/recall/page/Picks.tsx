@@ -66,7 +66,7 @@ export function Picks(props: PicksProps) {
     >
       <h3>{question}</h3>
       <OnStage {...props} note={component ? t('ask.onStage') : undefined} />
-      <div className="recall__picks" data-details={component}>
+      <div className="recall__picks">
         {picks.map((pick, index) => (
           <button
             key={`${pick.component} ${pick.detail}`}
@@ -84,8 +84,8 @@ export function Picks(props: PicksProps) {
           </button>
         ))}
       </div>
-      <p className="recall__feedback" role="status" data-tone={latest && (latest.aside ? 'true' : 'wrong')}>
-        {latest && !latest.aside && <strong>{t('wrong')} </strong>}
+      <p className="recall__feedback" role="status">
+        {latest && !latest.aside && <strong className="recall__miss">{t('wrong')} </strong>}
         <GlossaryContext value={false}>{feedback && <Text text={feedback} />}</GlossaryContext>
       </p>
     </div>

@@ -12,7 +12,6 @@ import type { Chain } from '../logic/chain.ts';
 import { COMPONENTS, type Pick } from '../logic/picks.ts';
 import { ACTION_US, keyOf, namesOf, ROUND_IDS } from '../logic/rounds.ts';
 import { Explanation, SoFar } from './Explanation.tsx';
-import { titleOf } from './listings.ts';
 import { Picks } from './Picks.tsx';
 import { backToLearn, reviewFrame } from './review.ts';
 import { resumeRound, startRound } from './start.ts';
@@ -51,15 +50,15 @@ export function RoundGuide({ activity }: { readonly activity: Activity<'recall'>
   const [isPlaying, isOver] = [played < at, at === chain.links.length];
   const skip = isPlaying ? (): void => setPlayed(at) : undefined;
   useMoment(momentOf(chain, at), branch, skip);
-  useAskingStage(!isOver);
+  useAskingStage(!isOver && !isPlaying);
   useEffect(() => {
     if (!isOver) return;
     const score = scoreOf(chain, attempt);
     saveProgress({ finished: { [keyOf(round.id)]: score } });
     recordAttempt(keyOf(round.id), score.right === score.of);
   }, [isOver, chain, attempt, round]);
-  const title = t(`rounds.${round.id}.question`);
-  const situation = t(`rounds.${round.id}.start`, namesOf(round));
+  const [title, names] = [t(`questions.${round.id}`), namesOf(round)];
+  const situation = `${t('setup', { ...names, context: round.id })} ${t(`actions.${round.id}`, names)}`;
   const part = (): Part => {
     if (isOver) return endingOf(activity, attempt, language);
     if (isChanged) {
@@ -87,7 +86,7 @@ export function RoundGuide({ activity }: { readonly activity: Activity<'recall'>
     };
   };
   const document: GuideDocument = {
-    ...{ source: 'lesson', label: t('title'), eyebrow: titleOf(round.id, language) },
+    ...{ source: 'lesson', label: t('title'), eyebrow: t('title') },
     restart: { label: t('again'), run: () => void startRound(round.id, review) },
     leave: { label: t('leave'), run: () => void leaveActivity(store()) },
     ...part(),
@@ -103,7 +102,7 @@ function endingOf({ round, chain }: Activity<'recall'>, attempt: Attempt, langua
   const score = scoreOf(chain, attempt);
   const following = ROUND_IDS[ROUND_IDS.indexOf(round.id) + 1];
   const blocks = [
-    ...paragraphs(t(`rounds.${round.id}.point`, namesOf(round))),
+    ...paragraphs(t(`points.${round.id}`, namesOf(round))),
     { kind: 'figure', content: <Explanation chain={chain} attempt={attempt} isWhole /> } as const,
   ];
   return {

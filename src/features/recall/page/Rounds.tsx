@@ -5,7 +5,7 @@ import { keyOf, ROUND_IDS, type RoundId } from '../logic/rounds.ts';
 import { startRound } from './start.ts';
 
 /** A row like a lesson's, with the best result. Only a round without a miss is checked. */
-function Row({ id, title, note }: { readonly id: RoundId; readonly title: string; readonly note?: string }) {
+function Row({ id, title }: { readonly id: RoundId; readonly title: string }) {
   const { t } = useTexts('recall');
   const best = useStore(progress(), ({ finished }) => finished[keyOf(id)]);
   const state = !best ? '' : best.right === best.of ? 'is-done' : 'is-started';
@@ -13,11 +13,8 @@ function Row({ id, title, note }: { readonly id: RoundId; readonly title: string
     <li className={`course__stop ${state}`}>
       <button type="button" onClick={() => void startRound(id)}>
         <i className="course__mark" />
-        <b>
-          {title}
-          {note && <span className="course__note">{note}</span>}
-        </b>
-        <span className="course__note">{best ? t('best', { ...best }) : !note && t('exercise')}</span>
+        <b>{title}</b>
+        {best && <span className="course__note">{t('best', { ...best })}</span>}
       </button>
     </li>
   );
@@ -32,7 +29,7 @@ export function Rounds() {
       <p>{t('about')}</p>
       <ol>
         {ROUND_IDS.map((id) => (
-          <Row key={id} id={id} title={t(`rounds.${id}.name`)} note={t(`rounds.${id}.question`)} />
+          <Row key={id} id={id} title={t(`questions.${id}`)} />
         ))}
       </ol>
     </section>

@@ -35,13 +35,14 @@ const roundIn = (key: string) => ROUND_IDS.find((id) => keyOf(id) === key);
 const tell = (tone: 'info' | 'error', message: string): void =>
   store().tell({ tone, key: 'refused', params: { message } });
 
-/** The keys of the next review, oldest first. The questions of the open lesson have to wait. */
-export const dueKeys = ({ review = {} }: Progress, openLesson: string | undefined): string[] =>
-  Object.entries(review)
-    .filter(([key, { missed }]) => missed && lessonOf(key) !== openLesson && (roundIn(key) ?? findEntry(lessonOf(key))))
-    .sort(([, one], [, other]) => one.atMs - other.atMs)
-    .slice(0, REVIEW_LENGTH)
-    .map(([key]) => key);
+/** The keys of the next review: the oldest misses, with a round if one is due. The open lesson's have to wait. */
+export function dueKeys({ review = {} }: Progress, openLesson: string | undefined): string[] {
+  const due = Object.keys(review)
+    .filter((key) => review[key]!.missed && lessonOf(key) !== openLesson && (roundIn(key) ?? findEntry(lessonOf(key))))
+    .sort((one, other) => review[one]!.atMs - review[other]!.atMs);
+  const [oldest, round] = [due.slice(0, REVIEW_LENGTH), due.find(roundIn)];
+  return round && !oldest.includes(round) ? oldest.with(-1, round) : oldest;
+}
 
 /** The question with a key. If its lesson no longer asks it, it's forgotten. Rejects if the download fails. */
 export async function findQuestion(key: string): Promise<{ lesson: LoadedLesson; at: number } | undefined> {

@@ -2,80 +2,48 @@ export const recall = {
   title: 'Who acts next?',
   about:
     'Interviews and exams ask "What happens when…?". Name each component in turn, and the cluster plays the steps that you name.',
-  contents: 'Practice',
-  exercise: 'Exercise',
+  contents: 'Quiz',
   best: 'Best: {{right}} of {{of}}',
   invitation:
     'To finish, prove it. In **Who acts next?**, you explain step by step what happens when you scale an app.',
-  rounds: {
-    'scale-up': {
-      name: 'Scale up',
-      question: 'What happens when you scale up?',
-      start: 'The Deployment {{app}} has two pods behind a Service. You ask for a third.',
-      point:
-        'No component called the next one. Each watched the API server, and acted on what the one before had stored.',
-    },
-    'deleted-pod': {
-      name: 'A deleted pod',
-      question: 'What happens when you delete a pod?',
-      start: 'The Deployment {{app}} has two pods behind a Service. You delete the one on {{node}}.',
-      point:
-        "The replacement didn't wait for the old pod to stop. A pod stops counting as a replica once it's Terminating.",
-    },
-    'new-deployment': {
-      name: 'A new Deployment',
-      question: 'What happens when you create a Deployment?',
-      start: 'You create the Deployment {{other}} with one replica. It has no Service.',
-      point:
-        'The Deployment controller never creates pods. It creates a ReplicaSet, and the ReplicaSet controller creates them.',
-    },
-    rollout: {
-      name: 'A rolling update',
-      question: 'What happens when you change the image?',
-      start:
-        'The Deployment {{app}} has two pods behind a Service. You give it a new image. Follow the first pod that is replaced.',
-      point: 'An old pod was deleted only after a new one was Ready. The same steps then replaced the second pod.',
-    },
-    drain: {
-      name: 'A drained node',
-      question: 'What happens when you drain a node?',
-      start: 'The Deployment {{app}} has a pod on each node, behind a Service. You run `kubectl drain {{node}}`.',
-      point:
-        'No controller drains a node. kubectl evicted the pod itself, and the cordon kept its replacement off {{node}}.',
-    },
-    'lost-node': {
-      name: 'A lost node',
-      question: 'What happens when a node fails?',
-      start: 'The Deployment {{app}} has a pod on each node, behind a Service. Then {{node}} loses power.',
-      point:
-        'The Service dropped the pod as soon as its node was NotReady. A replacement came only after the eviction.',
-    },
-    'no-scheduler': {
-      name: 'Without a scheduler',
-      question: 'How far does scaling get without a scheduler?',
-      start: 'The scheduler is stopped. The Deployment {{app}} has two pods, and you ask for a third.',
-      point: "The new pod exists, but stays Pending. The running pods don't need the scheduler.",
-    },
-    'no-controllers': {
-      name: 'Without controllers',
-      question: 'What if you delete a pod while no controller runs?',
-      start:
-        'The controller manager is stopped. The Deployment {{app}} has two pods, and you delete the one on {{node}}.',
-      point:
-        'The kubelet ended the pod without any controller. But nothing replaces it, so {{app}} stays one pod short.',
-    },
-    'unwatched-node': {
-      name: 'Two failures at once',
-      question: 'What if a node fails while no controller runs?',
-      start:
-        'The controller manager is stopped. The Deployment {{app}} has a pod on each node, and {{node}} loses power.',
-      point:
-        'Minutes later, the API still says that {{node}} is Ready and its pod is Running. Only the node controller would notice.',
-    },
+  setup: 'The Deployment **{{app}}** has a pod on each node, behind a Service.',
+  'setup_new-deployment': 'The Deployment **{{app}}** has a pod on each node.',
+  questions: {
+    'scale-up': 'What happens when you scale up?',
+    'deleted-pod': 'What happens when you delete a pod?',
+    'new-deployment': 'What happens when you create a Deployment?',
+    rollout: 'What happens when you change the image?',
+    drain: 'What happens when you drain a node?',
+    'lost-node': 'What happens when a node fails?',
+    'no-scheduler': 'What if you scale up without a scheduler?',
+    'no-controllers': 'What if you delete a pod without controllers?',
+    'unwatched-node': 'What if a node fails without controllers?',
+  },
+  actions: {
+    'scale-up': 'You ask for a third pod.',
+    'deleted-pod': 'You delete the pod on {{node}}.',
+    'new-deployment': 'You create a second Deployment, **{{other}}**, with one replica.',
+    rollout: 'You give it a new image. Follow the first pod that is replaced.',
+    drain: 'You run `kubectl drain {{node}}`.',
+    'lost-node': 'Then {{node}} loses power.',
+    'no-scheduler': 'The scheduler is stopped, and you ask for a third pod.',
+    'no-controllers': 'The controller manager is stopped, and you delete the pod on {{node}}.',
+    'unwatched-node': 'The controller manager is stopped, and then {{node}} loses power.',
+  },
+  points: {
+    'scale-up': 'No component called the next one. Each watched the API server for the change before its own.',
+    'deleted-pod': "The replacement didn't wait for the old pod, which stopped counting once it was Terminating.",
+    'new-deployment': 'The Deployment controller created only a ReplicaSet. The pod came from another controller.',
+    rollout: 'An old pod was deleted only once a new one was Ready. The second pod then followed.',
+    drain: 'No controller drains a node. kubectl evicted the pod, and the cordon kept its replacement away.',
+    'lost-node': 'The Service dropped the pod once its node was NotReady. The replacement waited for the eviction.',
+    'no-scheduler': "The new pod exists, but stays Pending. The running pods don't need the scheduler.",
+    'no-controllers': 'The kubelet ended the pod without any controller. But {{app}} stays one pod short.',
+    'unwatched-node': 'Minutes later, the API still says that {{node}} is Ready and that its pod is Running.',
   },
   rules:
     "The clock stops before each step, and you say who acts next. The API server and etcd carry every step, so they aren't answers.",
-  carriers: 'The API server and etcd carry every step. Select something that has a letter.',
+  carriers: 'The API server and etcd carry every step. Select something with a dashed outline.',
   start: 'Start',
   skip: 'Skip ahead',
   wrong: 'Not now.',

@@ -17,8 +17,7 @@ export function Blank() {
   useEffect(() => () => clearTimeout(timer.current), []);
   const press = (event: KeyboardEvent): boolean => {
     clearTimeout(timer.current);
-    if (blank || !BLANK_KEYS.includes(keyOf(event))) return false;
-    if (!takesKey(event)) return (setBlank({}), true);
+    if (blank || !BLANK_KEYS.includes(keyOf(event)) || !takesKey(event)) return false;
     const line = commandLines.get(event.target!);
     if (line?.input !== '') return false;
     const blankIfAlone = (): void => {
@@ -30,6 +29,8 @@ export function Blank() {
     return false;
   };
   useKeyBindings('overlay', { '*': press });
+  // The guide comes first, where B can be an answer.
+  useKeyBindings('presenting', Object.fromEntries(BLANK_KEYS.map((key) => [key, () => setBlank({})])));
   return blank && <BlankScreen retype={blank.retype} onEnd={() => setBlank(undefined)} />;
 }
 
