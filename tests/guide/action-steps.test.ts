@@ -138,7 +138,7 @@ describe('a step that cannot happen', () => {
     [
       'the controller manager',
       [fault('stop', 'kube-controller-manager'), `delete pod ${POD}`, 3],
-      /^Nothing adds or removes pods until a controller manager is active$/,
+      /^No controller adds or deletes pods until a controller manager is active$/,
     ],
     ['room', ['scale deployment shop --replicas=20', 10], /^Nothing picks a node for 4 pods.*a node fits$/],
     [

@@ -27,10 +27,11 @@ test("the features' entries have their places in the menus, the palette and the 
 
   await app.user.click(screen.getByRole('tab', { name: 'Learn' }));
   const learn = screen.getByRole('tabpanel', { name: 'Learn' });
-  expect(textsOf(await within(learn).findAllByRole('button')).slice(0, 5)).toEqual([
+  expect(textsOf(await within(learn).findAllByRole('button')).slice(0, 6)).toEqual([
     'First hour',
     'Topics',
     'Challenges',
+    'Quiz',
     'Storm',
     'Stories',
   ]);
@@ -39,6 +40,7 @@ test("the features' entries have their places in the menus, the palette and the 
     'learn-lessons',
     'learn-challenges',
     'learn-exams',
+    'learn-recall',
     'learn-storm',
     'learn-stories',
   ]);

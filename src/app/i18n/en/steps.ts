@@ -320,7 +320,7 @@ export const steps = {
     start: '**Nothing starts** {{pods}} until {{until}}',
     ready: '**Nothing reports** {{pods}} as Ready until {{until}}',
     stop: '**Nothing confirms** the end of {{pods}} until {{until}}',
-    controller: '**Nothing adds or removes pods** until {{until}}',
+    controller: '**No controller adds or deletes pods** until {{until}}',
     endpoints: "**Nothing updates** the Service's endpoints until {{until}}",
     notice: '**Nothing marks** the node NotReady until {{until}}',
     evict: '**Nothing evicts** {{pods}} until {{until}}',

@@ -17,7 +17,8 @@ export async function foundSaved(raw: unknown): Promise<Found> {
 }
 
 /** Whether a link opens its own cluster, even on a page that shows a served cluster. */
-export const standsAlone = (hash: string): boolean => /^#(s|z|md|homework|handin|open|lesson|slides|story)=/.test(hash);
+export const standsAlone = (hash: string): boolean =>
+  /^#(s|z|md|homework|handin|open|lesson|slides|story|recall)=/.test(hash);
 
 /** Reads the session in a URL fragment. Returns undefined if it isn't a share link. */
 export async function foundInLink(hash: string): Promise<Found | undefined> {
@@ -49,6 +50,10 @@ export async function accepted(
   return undefined;
 }
 
-/** The origin of the session that a URL fragment opens. */
+/** The origin of the session that a URL fragment opens. A round's cluster is as disposable as a story's. */
 export const originOfLink = (hash: string): StartOptions['origin'] =>
-  OWN_LESSON.test(hash) ? 'lesson' : (/^#(lesson|story)=/.exec(hash)?.[1] as StartOptions['origin']);
+  OWN_LESSON.test(hash) || hash.startsWith('#lesson=')
+    ? 'lesson'
+    : /^#(story|recall)=/.test(hash)
+      ? 'story'
+      : undefined;

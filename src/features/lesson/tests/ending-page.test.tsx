@@ -51,6 +51,12 @@ test('the end of the hour leads to the topics', async () => {
   await shows('Builds on: Your first manifest', await region('Topics'));
 });
 
+test('the hour ends with “Who acts next?”', async () => {
+  await finish('nine-steps', HOUR.slice(0, -1));
+  await pressInLesson('Who acts next?');
+  await shows('What happens when you scale up?', await region('Who acts next?'));
+});
+
 test('a chapter ends with whichever of its lessons is finished last', async () => {
   await finish('probes', ['multi-container', 'jobs', 'restart-loop']);
   await says('Chapter complete');

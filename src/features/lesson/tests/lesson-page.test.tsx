@@ -124,8 +124,8 @@ test("a challenge accepts a real fix that isn't its solution, but not a fake one
 
   await pressInLesson('Leave the lesson');
   await click('tab', 'Learn');
-  await press(/^Review Try a question/, await region('Course'));
-  const review = await find('dialog', 'Review');
+  await press(/^Review Retry something/, await region('Course'));
+  const review = await region('Review');
   await shows('Why did the requests fail?', review);
   await answer(review, right!);
   await press('Done', review);

@@ -1,5 +1,5 @@
 // A learner's way through a chain.
-import type { Aside, Chain } from './chain.ts';
+import { holdsAt, type Aside, type Chain } from './chain.ts';
 import { detailsOf, names, type Pick } from './picks.ts';
 
 /** A pick that didn't name the next step. With an `aside`, it was true all the same. */
@@ -33,12 +33,12 @@ export const showAnswer = (attempt: Attempt): Attempt => advance({ ...attempt, s
 export function answer({ links, asides }: Chain, attempt: Attempt, pick: Pick): Attempt {
   const { at, tries } = attempt;
   const next = links[at]!;
-  const aside = asides.find((one) => one.cause < at && at <= one.last && names(pick, one));
+  const aside = asides.find((one) => holdsAt(one, at) && names(pick, one));
   const needsDetail = pick.detail === undefined && detailsOf(pick.component).length > 0;
   if (needsDetail && (names(pick, next) || aside)) return { ...attempt, component: pick.component, latest: undefined };
   if (names(pick, next)) return advance(attempt);
   const latest = { at, pick, aside };
-  const component = pick.component === next.component ? pick.component : undefined;
+  const component = !aside && pick.component === next.component ? pick.component : undefined;
   return { ...attempt, component, tries: [...tries, latest], latest };
 }
 

@@ -14,8 +14,9 @@ export interface Event extends Pick {
   readonly values?: object;
 }
 
-/** What is true, but isn't a step of the record. Of these, only `taint` is worth a place in the list. */
-type Remark = 'taint' | 'slice' | 'status' | 'runtime' | 'pause' | 'unconfirmed' | 'unreplaced';
+/** What is true, but isn't a step of the record. Only the first two are worth a place in the list. */
+type Remark = 'taint' | 'unready' | 'slice' | Arguable;
+type Arguable = 'counting' | 'early' | 'runtime' | 'polling' | 'pause' | 'unconfirmed' | 'unreplaced';
 
 /** An answer that is true while the chain's steps after `cause` are asked for, up to and including `last`. */
 export interface Aside extends Event {
@@ -95,14 +96,12 @@ function linksOf(action: ActionRecord, marks: readonly MarkRecord[]): Event[] {
   return wait?.obstacle ? [...links, { kind: 'blocked', component: 'nobody', atUs: links.at(-1)!.atUs }] : links;
 }
 
-/** The work in a decision or a write that the record leaves out. `cause` is the fork that it follows. */
+/** The work in a decision that the record leaves out. `cause` is the fork that it follows. */
 function unrecorded(mark: MarkRecord, cause: Event): Event[] {
-  const { method, about, atUs, params: values } = mark;
+  const { method, atUs, params: values } = mark;
   const ofManager = (kind: Remark, detail: Detail): Event[] => [{ kind, detail, component: MANAGER, atUs, values }];
-  if (cause.kind === 'ready') {
-    const [, owner] = /^\/registry\/(replicaset|deployment)s\//.exec(about) ?? [];
-    return owner ? ofManager('status', owner as Detail) : [];
-  }
+  if (cause.kind === 'ready') return [];
+  if (method === 'nodelifecycle.pod-not-ready') return ofManager('unready', 'node');
   if (method === 'nodelifecycle.tainted') return ofManager('taint', 'node');
   if (method === 'endpointslice.updated') return ofManager('slice', 'endpointslice');
   return method === 'kube-proxy.synced' ? [{ ...eventOf(stepAt(mark, 'rules')), kind: 'slice' }] : [];
@@ -126,25 +125,35 @@ function concurrentWith(links: readonly Event[], { steps }: ActionRecord, marks:
     last: links.findLastIndex(({ atUs }) => atUs < event.atUs + SAME_MOMENT_US) + 1,
   }));
   // Of a failed node's two taints, the later one leads to the eviction.
-  return asides.filter(({ kind }, at) => kind !== 'taint' || !asides.slice(at + 1).some((one) => one.kind === kind));
+  const taint = asides.findLast(({ kind }) => kind === 'taint');
+  return asides.filter((one) => one.kind !== 'taint' || one === taint);
 }
+
+export const holdsAt = ({ cause, last }: Aside, at: number): boolean => cause < at && at <= last;
 
 /** The answers that a person who knows Kubernetes could defend for the step at `at`, although no record has them. */
-function arguable(links: readonly Event[], at: number): Aside[] {
-  const [before, { kind, atUs }] = [links[at - 1]!, links[at]!];
-  const remarks: readonly (readonly [Remark, string, boolean])[] = [
-    ['runtime', 'containerd', [kind, before.kind].some((one) => one === 'started' || one === 'stopped')],
-    ['pause', 'nobody', atUs - before.atUs > PAUSE_US],
-    ['unconfirmed', 'nobody', before.detail === 'eviction'],
-    ['unreplaced', 'nobody', /^(stopped|removed)$/.test(kind) && links.at(-1)!.kind === 'blocked'],
+function arguable({ action, links, asides }: Chain, at: number): Aside[] {
+  const [before, next] = [links[at - 1]!, links[at]!];
+  const kinds = [before, next, ...asides.filter((one) => holdsAt(one, at))].map(({ kind }) => kind).join();
+  const hasService = action.steps.some(({ kind }) => kind === 'listed');
+  const remarks: readonly (readonly [Arguable, holds: boolean, component: string, Detail?])[] = [
+    ['counting', action.wait?.obstacle !== MANAGER, MANAGER, 'status'],
+    // A rollout goes on when the ReplicaSet's status says that the new pod is available.
+    ['counting', before.kind === 'ready' && action.kind === 'rollout', MANAGER, 'replicaset'],
+    ['early', next.kind === 'ready' && hasService, MANAGER, 'endpointslice'],
+    ['runtime', /started|stopped/.test(kinds), 'containerd'],
+    ['polling', action.kind === 'drain' && kinds.includes('removed'), 'kubectl'],
+    ['pause', next.kind === 'ready' || next.atUs - before.atUs > PAUSE_US, 'nobody'],
+    ['unconfirmed', before.detail === 'eviction', 'nobody'],
+    ['unreplaced', /^(stopped|removed)$/.test(next.kind) && links.at(-1)!.kind === 'blocked', 'nobody'],
   ];
-  const found = remarks.filter(([, , holds]) => holds);
-  return found.map(([remark, component]) => ({ kind: remark, component, atUs, cause: at - 1, last: at }));
+  const found = remarks.filter(([, holds]) => holds);
+  return found.map(([kind, , component, detail]) => ({ kind, component, detail, atUs: 0, cause: at - 1, last: at }));
 }
 
-/** `marks` are the decisions and writes since the action, in order. The action is over, or waits for an obstacle. */
+/** `marks` are the components' decisions since the action, in order. The action is over, or waits for an obstacle. */
 export function chainOf(action: ActionRecord, marks: readonly MarkRecord[]): Chain {
   const links = linksOf(action, marks);
-  const defended = links.slice(1).flatMap((_, index) => arguable(links, index + 1));
-  return { action, links, asides: [...concurrentWith(links, action, marks), ...defended] };
+  const chain = { action, links, asides: concurrentWith(links, action, marks) };
+  return { ...chain, asides: [...chain.asides, ...links.slice(1).flatMap((_, index) => arguable(chain, index + 1))] };
 }

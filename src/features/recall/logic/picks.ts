@@ -14,7 +14,8 @@ export const COMPONENTS: readonly string[] = [
   'nobody',
 ];
 
-const CONTROLLERS = ['deployment', 'replicaset', 'endpointslice', 'node', 'eviction'] as const;
+/** `status` stands for any controller that only updates a status, which they do after nearly every step. */
+const CONTROLLERS = ['deployment', 'replicaset', 'endpointslice', 'node', 'eviction', 'status'] as const;
 const KUBELET_TASKS = ['start', 'stop', 'report', 'remove'] as const;
 
 /** The second half of an answer: which controller acts, or what a kubelet does. */

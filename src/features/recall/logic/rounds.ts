@@ -23,6 +23,8 @@ export const ROUND_IDS = [
 
 export type RoundId = (typeof ROUND_IDS)[number];
 
+export const roundNamed = (name: string | undefined): RoundId | undefined => ROUND_IDS.find((id) => id === name);
+
 /** One way to play a round. */
 export interface Round {
   readonly id: RoundId;
@@ -95,7 +97,7 @@ export function sessionOf(round: Round): SessionFile {
 /** The round that a session's seed names, if any. */
 export function roundOf({ seed }: Pick<SessionFile, 'seed'>): Round | undefined {
   const [, name, number] = /^recall (\S+) (\d+)$/.exec(seed) ?? [];
-  const id = ROUND_IDS.find((one) => one === name);
+  const id = roundNamed(name);
   return id && { id, seed: Number(number) };
 }
 

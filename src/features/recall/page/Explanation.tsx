@@ -15,17 +15,20 @@ interface ExplanationProps {
 /** A step that comes this long after the one before it says so. */
 const LONG_US = 10_000_000;
 
-/** What happened in parallel after the step at `at`. Until the round is over, only as far as the learner has named it. */
-function Parallel({ chain, attempt, isWhole, at }: ExplanationProps & { readonly at: number }) {
+/** The eviction's timer is recorded before the taint that starts it. */
+const orderOf = ({ kind, atUs }: Aside): number => (kind === 'tainted' ? Infinity : atUs);
+
+/** What else followed the step at `at`, as far as it has been played or named. */
+function Meanwhile({ chain, attempt, isWhole, at }: ExplanationProps & { readonly at: number }) {
   const [{ t }, language] = [useTexts('recall'), useLanguage()];
   const isNamed = (aside: Aside): boolean => attempt.tries.some((one) => one.aside === aside);
   const asides = chain.asides
-    .filter(({ cause, kind, step }) => cause === at && (kind === 'taint' || kind === step?.kind))
-    .filter((aside) => isWhole || isNamed(aside))
-    .sort((one, other) => one.atUs - other.atUs || Number(one.kind !== 'taint') - Number(other.kind !== 'taint'));
+    .filter(({ cause, kind, step }) => cause === at && (/^(taint|unready)$/.test(kind) || kind === step?.kind))
+    .filter((aside) => isWhole || isNamed(aside) || aside.atUs < chain.links[attempt.at - 1]!.atUs)
+    .sort((one, other) => orderOf(one) - orderOf(other));
   if (asides.length === 0) return null;
   return (
-    <ul className="recall__parallel" aria-label={t('meanwhile')} data-text={t('meanwhile')}>
+    <ul className="recall__meanwhile" aria-label={t('meanwhile')} data-text={t('meanwhile')}>
       {asides.map((aside, index) => (
         <li key={index}>
           <Text text={eventText(chain, aside, language)} /> {isNamed(aside) && '✓'}
@@ -57,7 +60,7 @@ export function Explanation(props: ExplanationProps) {
                   {picks.length > 0 ? t('missed', { picks: picks.join(', ') }) : t('shown')}
                 </p>
               )}
-              <Parallel {...props} at={at} />
+              <Meanwhile {...props} at={at} />
             </div>
             {at > 0 && (
               <i role="img" aria-label={t(isMiss ? 'result.missed' : 'result.right')} data-text={isMiss ? '✕' : '✓'} />

@@ -7,7 +7,7 @@ import { StageChoices } from '../../lesson/page/index.ts';
 import { missesAt, type Attempt } from '../logic/attempt.ts';
 import type { Chain } from '../logic/chain.ts';
 import { COMPONENTS, detailsOf, MANAGER, type Pick } from '../logic/picks.ts';
-import { feedbackText, pickText } from './words.ts';
+import { feedbackText, pickText, roleText } from './words.ts';
 
 interface PicksProps {
   readonly chain: Chain;
@@ -23,7 +23,7 @@ function OnStage({ attempt: { component, latest }, onPick, note }: PicksProps & 
   const answer = component ?? latest?.pick.component;
   const question: Question = {
     ...{ kind: 'question', label: t('title'), choices, answer, explanation: note, notAChoice: t('carriers') },
-    correct: component ?? (latest?.aside && answer),
+    correct: latest?.aside && answer,
     canRetry: component === undefined && latest !== undefined,
     isImmediate: true,
     onAnswer: (id) => onPick?.({ component: id }),
@@ -53,7 +53,10 @@ export function Picks(props: PicksProps) {
   );
   const node = component?.split('/')[1] ?? '';
   const question = !component ? t('title') : component === MANAGER ? t('ask.controller') : t('ask.kubelet', { node });
-  const feedback = latest && feedbackText(chain, latest, language);
+  // Until the next pick, the step that was just played gets its reason.
+  const reason =
+    at > 1 && !component && `**${t('lastStep', { number: at })}** ${roleText(chain.links[at - 1]!, language)}`;
+  const feedback = latest ? feedbackText(chain, latest, language) : reason;
   const isMissed = (pick: Pick): boolean =>
     missesAt(attempt, at).some((miss) => miss.component === pick.component && miss.detail === pick.detail);
   return (

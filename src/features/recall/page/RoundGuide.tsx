@@ -4,7 +4,7 @@ import { FittedDocument } from '../../../app/guide/document/FittedDocument.tsx';
 import { paragraphs, type GuideDocument } from '../../../app/guide/document/model.ts';
 import { translate, useLanguage, type Language } from '../../../app/i18n/index.ts';
 import { leaveActivity } from '../../../app/state/activities/activity-switch.ts';
-import { store, type Activity } from '../../../app/state/index.ts';
+import { pageState, store, type Activity } from '../../../app/state/index.ts';
 import { useKeyBindings, usePageClass } from '../../../app/ui/index.ts';
 import { recordAttempt, saveProgress } from '../../lesson/page/index.ts';
 import { advance, answer, scoreOf, showAnswer, type Attempt } from '../logic/attempt.ts';
@@ -14,9 +14,11 @@ import { ACTION_US, keyOf, namesOf, ROUND_IDS } from '../logic/rounds.ts';
 import { Explanation, SoFar } from './Explanation.tsx';
 import { Picks } from './Picks.tsx';
 import { backToLearn, reviewFrame } from './review.ts';
-import { resumeRound, startRound } from './start.ts';
+import { openRound, startRound } from './start.ts';
 import { useMoment } from './useMoment.ts';
 import './recall.css';
+
+const isPresenting = (): boolean => pageState.getState().presenting;
 
 type Part = Partial<GuideDocument> & { readonly step: GuideDocument['step'] };
 
@@ -52,7 +54,8 @@ export function RoundGuide({ activity }: { readonly activity: Activity<'recall'>
   useMoment(momentOf(chain, at), branch, skip);
   useAskingStage(!isOver && !isPlaying);
   useEffect(() => {
-    if (!isOver) return;
+    // What a class calls out isn't the teacher's result.
+    if (!isOver || isPresenting()) return;
     const score = scoreOf(chain, attempt);
     saveProgress({ finished: { [keyOf(round.id)]: score } });
     recordAttempt(keyOf(round.id), score.right === score.of);
@@ -63,7 +66,7 @@ export function RoundGuide({ activity }: { readonly activity: Activity<'recall'>
     if (isOver) return endingOf(activity, attempt, language);
     if (isChanged) {
       const step = { id: 'changed', title: t('changed.title'), blocks: paragraphs(t('changed.text')) };
-      return { step, next: { label: t('changed.back'), run: () => void resumeRound(activity, attempt) } };
+      return { step, next: { label: t('changed.back'), run: () => void openRound(round, review, attempt) } };
     }
     if (at === 0) {
       const blocks = paragraphs(situation, t('rules'));
@@ -81,7 +84,7 @@ export function RoundGuide({ activity }: { readonly activity: Activity<'recall'>
       next: {
         label: skip ? t('skip') : tGuide('showAnswer'),
         primary: false,
-        run: skip ?? (() => setAttempt(showAnswer)),
+        run: skip ?? (() => setAttempt(isPresenting() ? advance : showAnswer)),
       },
     };
   };

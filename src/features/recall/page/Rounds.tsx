@@ -40,7 +40,7 @@ export function Rounds() {
 export function FirstRound() {
   return (
     <ol>
-      <Row id={ROUND_IDS[0]} title={useTexts('recall').t('title')} />
+      <Row id={ROUND_IDS[0]} title={useTexts('recall').t('firstRound')} />
     </ol>
   );
 }

@@ -3,15 +3,13 @@ import type { SessionFile, Topology } from '../../../protocol/index.ts';
 import { closePane } from '../../../app/shell/column/panes.ts';
 import { whenThere } from '../../../app/shell/links/arrival.ts';
 import { partsOf, refuseName } from '../../../app/shell/links/link-name.ts';
-import { enterOpenCluster } from '../../../app/state/activities/activity-switch.ts';
+import { enterOpenCluster, leaveActivity } from '../../../app/state/activities/activity-switch.ts';
 import { navigate, SCRIPTED, store, type Activity } from '../../../app/state/index.ts';
-import { noteVisit } from '../../../app/state/navigation/cluster-visit.ts';
 import { lastAction } from '../../../app/state/queries/actions.ts';
-import type { Asked } from '../../../app/state/session/link-request.ts';
 import { startSession, whenLoaded } from '../../../app/state/time/waiting.ts';
 import { NEW_ATTEMPT, type Attempt } from '../logic/attempt.ts';
 import { chainOf, type Chain } from '../logic/chain.ts';
-import { ACTION_US, ROUND_IDS, roundOf, sessionOf, type Round, type RoundId } from '../logic/rounds.ts';
+import { ACTION_US, roundNamed, roundOf, sessionOf, type Round, type RoundId } from '../logic/rounds.ts';
 
 /** The keys of a review's questions and rounds, and the index of the one that is open. */
 export interface ReviewPlace {
@@ -62,30 +60,35 @@ function begin(round: Round, review?: ReviewPlace, attempt = NEW_ATTEMPT): void 
   enter({ kind: 'recall', round, chain, attempt, branch: playback.getState().branch, review });
 }
 
-/** Starts a round with new names and nodes. */
-export async function startRound(id: RoundId, review?: ReviewPlace): Promise<void> {
-  const round = newRound(id);
-  const session = sessionOf(round);
-  if (store().activity.current.kind === 'sandbox') noteVisit(store(), session);
-  if (await openPrepared(session)) begin(round, review);
+/** With an `attempt`, the learner goes on after changing the round's cluster. */
+export async function openRound(round: Round, review?: ReviewPlace, attempt?: Attempt): Promise<void> {
+  if (await openPrepared(sessionOf(round))) begin(round, review, attempt);
 }
 
-/** Opens a round's cluster again, after the learner has changed it. */
-export async function resumeRound({ round, review }: Activity<'recall'>, attempt: Attempt): Promise<void> {
-  if (await openPrepared(sessionOf(round))) begin(round, review, attempt);
+/** Starts a round with new names and nodes. */
+export const startRound = (id: RoundId, review?: ReviewPlace): Promise<void> => openRound(newRound(id), review);
+
+/** What the browser's Back and Forward buttons lead to. A review's question can't be opened again. */
+export async function moveToRound(name: string | undefined): Promise<void> {
+  const id = roundNamed(name);
+  if (id) await startRound(id);
+  else if (/^(recall|review)$/.test(store().activity.current.kind)) await leaveActivity(store());
 }
 
 /** The session for `#recall=scale-up`. */
 export function linkedSession(opens: string): SessionFile | undefined {
-  const id = ROUND_IDS.find((one) => one === partsOf(opens).name);
+  const id = roundNamed(partsOf(opens).name);
   return id ? sessionOf(newRound(id)) : refuseName(opens);
 }
 
-/** A link with a time shows the round's cluster at that time instead. */
-export function startOnArrival({ at }: Asked, before: Topology | null): void {
-  if (typeof at === 'number') return;
+/** Starts the round of the cluster that a link or a reload opens in place of `before`. */
+export function startOnArrival(before: Topology | null): void {
   whenThere(before, () => {
-    const round = roundOf(store().session.file);
-    if (round) begin(round);
+    const { file } = store().session;
+    const round = roundOf(file);
+    if (!round) return;
+    store().forget(({ key }) => key === 'restored');
+    if (JSON.stringify(file.commands) === JSON.stringify(sessionOf(round).commands)) begin(round);
+    else void openRound(round);
   });
 }

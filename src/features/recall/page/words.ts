@@ -29,8 +29,11 @@ export const wholePickText = ({ component, detail }: Pick, language: Language): 
 export function eventText({ action }: Chain, event: Event, language: Language): string {
   if (event.step) return stepText(action, event.step, { language });
   if (event.kind === 'blocked') return blockedText(action.wait!, { language });
-  return say(language, `remarks.${event.kind}`, { ...event.values, name: pickText(event, language) });
+  return say(language, `remarks.${event.kind}`, event.values);
 }
+
+/** What a component or a controller does, and when. */
+export const roleText = (pick: Pick, language: Language): string => say(language, `roles.${partsOf(pick).role}`);
 
 /** Why a wrong pick has nothing to do when the step at `at` is asked for. */
 function idleText({ action, links }: Chain, { pick, at }: Try, language: Language): string {
@@ -45,7 +48,7 @@ function idleText({ action, links }: Chain, { pick, at }: Try, language: Languag
 /** The response to a pick that didn't name the next step. */
 export function feedbackText(chain: Chain, one: Try, language: Language): string {
   const { pick, aside } = one;
-  if (!aside) return `${say(language, `roles.${partsOf(pick).role}`)} ${idleText(chain, one, language)}`;
-  if (/^(containerd|nobody)$/.test(aside.component)) return say(language, `arguable.${aside.kind}`);
+  if (!aside) return `${roleText(pick, language)} ${idleText(chain, one, language)}`;
+  if (!aside.step && !aside.values) return say(language, `arguable.${aside.kind}`);
   return say(language, 'also', { step: eventText(chain, aside, language) });
 }

@@ -31,27 +31,27 @@ function choose(chain: Chain, attempt: Attempt, { component, detail }: Pick): At
 const nameOf = ({ component, detail }: Pick): string => detail ?? component;
 
 /** A new pod's steps. `also` is accepted until it has started. */
-const newPod = (also = '', atFirst = '') => [
+const newPod = (also = '', atFirst = '', early = 'endpointslice') => [
   `replicaset: ${also} ${atFirst}`,
   `kube-scheduler: ${also}`,
   `start: containerd ${also}`,
-  'report: containerd',
+  `report: containerd nobody ${early}`,
 ];
-const SERVICE = ['endpointslice: deployment replicaset', 'kube-proxy: deployment replicaset'];
-const OLD_POD = 'stop remove endpointslice kube-proxy';
+const SERVICE = ['endpointslice:', 'kube-proxy:'];
+const OLD_POD = 'stop remove containerd endpointslice kube-proxy';
 
-/** For each step, who acts, and what else is accepted (with a `?`, on some seeds). Everything else is wrong. */
+/** For each step, who acts, and what else is accepted. So is a status update while controllers run, and nothing else. */
 const EXPECTED: Record<RoundId, readonly string[]> = {
   'scale-up': ['deployment:', ...newPod(), ...SERVICE],
   'deleted-pod': [...newPod(OLD_POD), ...SERVICE],
-  'new-deployment': ['deployment:', ...newPod()],
+  'new-deployment': ['deployment:', ...newPod('', '', '')],
   rollout: [
     'deployment:',
     ...newPod(),
     'deployment: replicaset endpointslice kube-proxy',
-    'replicaset: deployment? endpointslice kube-proxy',
+    'replicaset: endpointslice kube-proxy',
   ],
-  drain: ['kubectl: node', ...newPod(`node ${OLD_POD}`), ...SERVICE],
+  drain: ['kubectl: node', ...newPod(`node kubectl ${OLD_POD}`), ...SERVICE],
   'lost-node': [
     'node: nobody',
     'eviction: node endpointslice kube-proxy nobody',
@@ -75,14 +75,12 @@ describe.each(ROUND_IDS)('%s', (id) => {
       const outcomes = PICKS.map((pick) => ({ pick, after: choose(chain, before, pick) }));
       const right = outcomes.filter(({ after }) => after.at > before.at);
       expect(right.map(({ pick }) => pick)).toEqual([{ component: link.component, detail: link.detail }]);
-      const also = line
-        .split(/:? +|:/)
-        .slice(1)
-        .filter(Boolean);
+      const also = [
+        ...(line.match(/(?<= )\S+/g) ?? []),
+        ...(chain.action.wait?.obstacle === MANAGER ? [] : ['status']),
+      ];
       const accepted = outcomes.filter(({ after }) => after.latest?.aside).map(({ pick }) => nameOf(pick));
-      expect(accepted.filter((name) => !also.includes(`${name}?`)).sort()).toEqual(
-        also.filter((name) => !name.endsWith('?')).sort(),
-      );
+      expect(accepted.sort(), line).toEqual([...new Set(also)].sort());
       for (const { after } of outcomes.filter((outcome) => !right.includes(outcome))) {
         expect(missesAt(after, before.at)).toHaveLength(after.latest!.aside ? 0 : 1);
         expect(feedbackText(chain, after.latest!, 'en')).not.toMatch(UNWRITTEN);

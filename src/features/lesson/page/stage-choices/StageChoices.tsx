@@ -58,7 +58,7 @@ export function StageChoices({ question, selected, onSelect }: QuestionFormProps
     const target = own.find(({ element }) => element === pressed?.element) ?? own[0];
     if (!target) return null;
     const state = stateOf(id!, question, selected);
-    const text = state !== 'selected' ? explanation : isOpen(question) && t('choices.confirm');
+    const text = state === 'selected' && isOpen(question) ? t('choices.confirm') : explanation;
     return (
       text && (
         <Note stage={host} targets={targets} element={target.element} state={state}>
