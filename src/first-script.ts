@@ -17,7 +17,7 @@ const query = new URLSearchParams(location.search);
 const address = document.currentScript!.dataset['worker']!;
 /** A served page shows a cluster that runs on the server. A link specifies its own session. */
 const isServed = document.querySelector('meta[name="kubeglass-served"]') !== null;
-const isLinked = /^#(s|z|start|lesson|story|storm|open)=/.test(location.hash);
+const isLinked = /^#(s|z|start|lesson|story|recall|storm|open)=/.test(location.hash);
 const isFile = location.protocol === 'file:';
 
 /** The value that the link or else the user's settings choose, if it's one of `values`. */

@@ -99,7 +99,7 @@ async function returnToOwnCluster(store: Store): Promise<void> {
   const { session } = store;
   // Under `kubeglass serve`, the user's cluster is the shared one.
   if (store.options.attach && !session.isServed) return store.open('');
-  if (session.next?.origin === 'lesson') session.cancel();
+  if (session.next?.origin === 'lesson' || session.next?.origin === 'story') session.cancel();
   if (session.isServed) return;
   const { saved } = session;
   const { present, own } = saved;

@@ -51,9 +51,7 @@ export async function accepted(
 }
 
 /** The origin of the session that a URL fragment opens. A round's cluster is as disposable as a story's. */
-export const originOfLink = (hash: string): StartOptions['origin'] =>
-  OWN_LESSON.test(hash) || hash.startsWith('#lesson=')
-    ? 'lesson'
-    : /^#(story|recall)=/.test(hash)
-      ? 'story'
-      : undefined;
+export function originOfLink(hash: string): StartOptions['origin'] {
+  if (OWN_LESSON.test(hash) || hash.startsWith('#lesson=')) return 'lesson';
+  return /^#(story|recall)=/.test(hash) ? 'story' : undefined;
+}
