@@ -50,6 +50,7 @@ export type StateKey =
   | 'kubeglass.drill'
   | 'kubeglass.drill.open'
   | 'kubeglass.experiments'
+  | 'kubeglass.round'
   | `kubeglass.answer.${string}`
   // Kubeglass's own records.
   | 'kubeglass.retry'

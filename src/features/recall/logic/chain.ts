@@ -16,7 +16,8 @@ export interface Event extends Pick {
 
 /** What is true, but isn't a step of the record. Only the first two are worth a place in the list. */
 type Remark = 'taint' | 'unready' | 'slice' | Arguable;
-type Arguable = 'counting' | 'early' | 'runtime' | 'polling' | 'pause' | 'unconfirmed' | 'unreplaced';
+type Arguable =
+  'counting' | 'surge' | 'early' | 'creating' | 'runtime' | 'polling' | 'pause' | 'unconfirmed' | 'unreplaced';
 
 /** An answer that is true while the chain's steps after `cause` are asked for, up to and including `last`. */
 export interface Aside extends Event {
@@ -134,15 +135,17 @@ export const holdsAt = ({ cause, last }: Aside, at: number): boolean => cause < 
 /** The answers that a person who knows Kubernetes could defend for the step at `at`, although no record has them. */
 function arguable({ action, links, asides }: Chain, at: number): Aside[] {
   const [before, next] = [links[at - 1]!, links[at]!];
-  const kinds = [before, next, ...asides.filter((one) => holdsAt(one, at))].map(({ kind }) => kind).join();
+  const due = [next, ...asides.filter((one) => holdsAt(one, at))].map(({ kind }) => kind).join();
   const hasService = action.steps.some(({ kind }) => kind === 'listed');
   const remarks: readonly (readonly [Arguable, holds: boolean, component: string, Detail?])[] = [
     ['counting', action.wait?.obstacle !== MANAGER, MANAGER, 'status'],
-    // A rollout goes on when the ReplicaSet's status says that the new pod is available.
-    ['counting', before.kind === 'ready' && action.kind === 'rollout', MANAGER, 'replicaset'],
+    ['counting', before.kind === 'ready', MANAGER, 'replicaset'],
+    ['counting', before.kind === 'ready', MANAGER, 'deployment'],
+    ['surge', next.kind === 'deleted', MANAGER, 'deployment'],
+    ['creating', next.kind === 'ready', next.component, 'start'],
     ['early', next.kind === 'ready' && hasService, MANAGER, 'endpointslice'],
-    ['runtime', /started|stopped/.test(kinds), 'containerd'],
-    ['polling', action.kind === 'drain' && kinds.includes('removed'), 'kubectl'],
+    ['runtime', /started|stopped/.test(`${before.kind} ${due}`), 'containerd'],
+    ['polling', /^(drain|delete-pod)$/.test(action.kind) && /stopped|removed/.test(due), 'kubectl'],
     ['pause', next.kind === 'ready' || next.atUs - before.atUs > PAUSE_US, 'nobody'],
     ['unconfirmed', before.detail === 'eviction', 'nobody'],
     ['unreplaced', /^(stopped|removed)$/.test(next.kind) && links.at(-1)!.kind === 'blocked', 'nobody'],

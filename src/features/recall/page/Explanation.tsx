@@ -50,7 +50,7 @@ export function Explanation(props: ExplanationProps) {
         const picks = missesAt(attempt, at).map((pick) => wholePickText(pick, language));
         const isMiss = isMissed(attempt, at);
         return (
-          <li key={at} data-result={at === 0 ? undefined : isMiss ? 'missed' : 'right'}>
+          <li key={at} data-result={picks.length > 0 ? 'missed' : isMiss ? 'shown' : 'right'}>
             <span className="number">{at + 1}</span>
             <div>
               <Text text={eventText(chain, link, language)} />

@@ -20,11 +20,11 @@ interface PicksProps {
 function OnStage({ attempt: { component, latest }, onPick, note }: PicksProps & { readonly note: string | undefined }) {
   const { t } = useTexts('recall');
   const choices = useMemo(() => COMPONENTS.map((id) => ({ id, text: id, target: id })), []);
-  const answer = component ?? latest?.pick.component;
+  const missed = latest && !latest.aside ? latest.pick.component : undefined;
   const question: Question = {
-    ...{ kind: 'question', label: t('title'), choices, answer, explanation: note, notAChoice: t('carriers') },
-    correct: latest?.aside && answer,
-    canRetry: component === undefined && latest !== undefined,
+    ...{ kind: 'question', label: t('title'), choices, explanation: note, notAChoice: t('carriers') },
+    answer: component ?? missed,
+    canRetry: component === undefined && missed !== undefined,
     isImmediate: true,
     onAnswer: (id) => onPick?.({ component: id }),
   };
@@ -64,7 +64,8 @@ export function Picks(props: PicksProps) {
       role="group"
       aria-label={question}
       className="recall__question"
-      data-control
+      tabIndex={-1}
+      data-focus
       data-playing={!onPick || undefined}
     >
       <h3>{question}</h3>
@@ -77,7 +78,6 @@ export function Picks(props: PicksProps) {
             aria-disabled={!onPick}
             aria-keyshortcuts={keyAt(index)}
             aria-description={isMissed(pick) ? t('wrong') : undefined}
-            data-focus={index === 0 || undefined}
             data-missed={isMissed(pick) || undefined}
             // The second click of a double click would answer the next question.
             onClick={({ detail }) => detail < 2 && onPick?.(pick)}

@@ -38,14 +38,16 @@ export function ReviewGuide({ activity }: { readonly activity: Activity<'review'
   };
   const text = new FilledText(source, at, language, visits[at]!.values);
   const blocks = text.step.blocks.map((block) => text.block(block));
+  const t = translate('recall', language);
+  const note = source.steps[at]!.predict ? [{ kind: 'note', text: t('review.predicted') } as const] : [];
   const document: GuideDocument = {
     source: 'lesson',
-    label: translate('recall', language)('review.title'),
+    label: t('review.title'),
     eyebrow: textIn(source, language).title,
     step: {
       id: 'review',
       title: text.title,
-      blocks: [...blocks, { ...played.questionIn(language, answer), onAnswer }],
+      blocks: [...note, ...blocks, { ...played.questionIn(language, answer), onAnswer }],
     },
     ...reviewFrame(review, true, language),
   };

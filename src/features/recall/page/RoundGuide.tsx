@@ -7,6 +7,7 @@ import { leaveActivity } from '../../../app/state/activities/activity-switch.ts'
 import { pageState, store, type Activity } from '../../../app/state/index.ts';
 import { useKeyBindings, usePageClass } from '../../../app/ui/index.ts';
 import { recordAttempt, saveProgress } from '../../lesson/page/index.ts';
+import { NO_SLIDE } from '../../slides/page/slide-context.ts';
 import { advance, answer, scoreOf, showAnswer, type Attempt } from '../logic/attempt.ts';
 import type { Chain } from '../logic/chain.ts';
 import { COMPONENTS, type Pick } from '../logic/picks.ts';
@@ -14,11 +15,9 @@ import { ACTION_US, keyOf, namesOf, ROUND_IDS } from '../logic/rounds.ts';
 import { Explanation, SoFar } from './Explanation.tsx';
 import { Picks } from './Picks.tsx';
 import { backToLearn, reviewFrame } from './review.ts';
-import { openRound, startRound } from './start.ts';
+import { keepPlace, openRound, startRound } from './start.ts';
 import { useMoment } from './useMoment.ts';
 import './recall.css';
-
-const isPresenting = (): boolean => pageState.getState().presenting;
 
 type Part = Partial<GuideDocument> & { readonly step: GuideDocument['step'] };
 
@@ -28,15 +27,32 @@ function momentOf({ links }: Chain, count: number): number {
   return count === 0 ? ACTION_US - 1 : links[count - 1]!.atUs;
 }
 
-/** Has the stage draw every answer, and nothing that says who acts next. */
-function useAskingStage(isAsking: boolean): void {
+/** Has the stage draw every answer, and nothing that says who acts next or was decided before `stepFromUs`. */
+function useAskingStage(isAsking: boolean, stepFromUs: number | undefined): void {
   usePageClass('in-recall');
   usePageClass('awaits-answer', isAsking);
   useEffect(() => {
     const { highlight } = store();
-    highlight.setState({ shown: COMPONENTS, offered: COMPONENTS, awaitsAnswer: isAsking, asksForActor: true });
-    return () => highlight.setState({ shown: [], offered: undefined, awaitsAnswer: false, asksForActor: false });
-  }, [isAsking]);
+    highlight.setState({
+      shown: COMPONENTS,
+      offered: COMPONENTS,
+      awaitsAnswer: isAsking,
+      asksForActor: true,
+      stepFromUs,
+    });
+    return () => highlight.setState({ ...NO_SLIDE, asksForActor: false, stepFromUs: undefined });
+  }, [isAsking, stepFromUs]);
+}
+
+/** Keeps the answers for a reload, the first miss for a review, and the result. A class's aren't the teacher's own. */
+function useSaved({ round, chain, review }: Activity<'recall'>, attempt: Attempt): void {
+  useEffect(() => {
+    keepPlace({ round, review, attempt });
+    if (pageState.getState().presenting) return;
+    const [score, isOver] = [scoreOf(chain, attempt), attempt.at === chain.links.length];
+    if (isOver) saveProgress({ finished: { [keyOf(round.id)]: score } });
+    if (isOver || score.right < score.of) recordAttempt(keyOf(round.id), score.right === score.of);
+  }, [round, chain, review, attempt]);
 }
 
 /** Plays one round of "Who acts next?". */
@@ -52,14 +68,10 @@ export function RoundGuide({ activity }: { readonly activity: Activity<'recall'>
   const [isPlaying, isOver] = [played < at, at === chain.links.length];
   const skip = isPlaying ? (): void => setPlayed(at) : undefined;
   useMoment(momentOf(chain, at), branch, skip);
-  useAskingStage(!isOver && !isPlaying);
-  useEffect(() => {
-    // What a class calls out isn't the teacher's result.
-    if (!isOver || isPresenting()) return;
-    const score = scoreOf(chain, attempt);
-    saveProgress({ finished: { [keyOf(round.id)]: score } });
-    recordAttempt(keyOf(round.id), score.right === score.of);
-  }, [isOver, chain, attempt, round]);
+  useAskingStage(!isOver && !isPlaying, chain.links[at - 2]?.atUs);
+  useSaved(activity, attempt);
+  // The guide has the way back, and the notice would offer a second one.
+  useEffect(() => void (isChanged && store().forget(({ key }) => key === 'forked')), [isChanged]);
   const [title, names] = [t(`questions.${round.id}`), namesOf(round)];
   const situation = `${t('setup', { ...names, context: round.id })} ${t(`actions.${round.id}`, names)}`;
   const part = (): Part => {
@@ -84,7 +96,7 @@ export function RoundGuide({ activity }: { readonly activity: Activity<'recall'>
       next: {
         label: skip ? t('skip') : tGuide('showAnswer'),
         primary: false,
-        run: skip ?? (() => setAttempt(isPresenting() ? advance : showAnswer)),
+        run: skip ?? (() => setAttempt(showAnswer)),
       },
     };
   };
@@ -103,13 +115,19 @@ export function RoundGuide({ activity }: { readonly activity: Activity<'recall'>
 function endingOf({ round, chain }: Activity<'recall'>, attempt: Attempt, language: Language): Part {
   const t = translate('recall', language);
   const score = scoreOf(chain, attempt);
+  const result = t(score.right === score.of ? 'perfect' : 'score', score);
   const following = ROUND_IDS[ROUND_IDS.indexOf(round.id) + 1];
   const blocks = [
     ...paragraphs(t(`points.${round.id}`, namesOf(round))),
     { kind: 'figure', content: <Explanation chain={chain} attempt={attempt} isWhole /> } as const,
   ];
   return {
-    step: { id: 'result', title: t(score.right === score.of ? 'perfect' : 'score', score), isResult: true, blocks },
+    step: {
+      id: 'result',
+      title: pageState.getState().presenting ? t(`questions.${round.id}`) : result,
+      isResult: true,
+      blocks,
+    },
     next: following
       ? { label: t('nextRound'), run: () => void startRound(following) }
       : { label: t('toLearn'), run: backToLearn },

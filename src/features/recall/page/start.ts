@@ -4,7 +4,7 @@ import { closePane } from '../../../app/shell/column/panes.ts';
 import { whenThere } from '../../../app/shell/links/arrival.ts';
 import { partsOf, refuseName } from '../../../app/shell/links/link-name.ts';
 import { enterOpenCluster, leaveActivity } from '../../../app/state/activities/activity-switch.ts';
-import { navigate, SCRIPTED, store, type Activity } from '../../../app/state/index.ts';
+import { keep, kept, navigate, SCRIPTED, store, type Activity } from '../../../app/state/index.ts';
 import { lastAction } from '../../../app/state/queries/actions.ts';
 import { startSession, whenLoaded } from '../../../app/state/time/waiting.ts';
 import { NEW_ATTEMPT, type Attempt } from '../logic/attempt.ts';
@@ -45,6 +45,7 @@ export async function openPrepared(session: SessionFile): Promise<boolean> {
 /** Enters an activity in the open cluster, with nothing in front of the stage. */
 export function enter(activity: Activity): void {
   enterOpenCluster(store(), activity);
+  store().forget(({ key }) => key === 'restored');
   closePane('rail');
   closePane('drawer');
   navigate({ mode: 'stage', view: 'cluster' }, SCRIPTED);
@@ -81,14 +82,26 @@ export function linkedSession(opens: string): SessionFile | undefined {
   return id ? sessionOf(newRound(id)) : refuseName(opens);
 }
 
-/** Starts the round of the cluster that a link or a reload opens in place of `before`. */
+type Place = Pick<Activity<'recall'>, 'round' | 'review' | 'attempt'>;
+
+/** Notes how far the learner is, for a reload of this tab. */
+export const keepPlace = (place: Place): void => void keep('kubeglass.round', JSON.stringify(place), 'tab');
+
+/** Starts or continues the round of the cluster that a link or a reload opens in place of `before`. */
 export function startOnArrival(before: Topology | null): void {
   whenThere(before, () => {
     const { file } = store().session;
     const round = roundOf(file);
     if (!round) return;
-    store().forget(({ key }) => key === 'restored');
-    if (JSON.stringify(file.commands) === JSON.stringify(sessionOf(round).commands)) begin(round);
-    else void openRound(round);
+    const place = JSON.parse(kept('kubeglass.round', 'tab') ?? '{}') as Partial<Place>;
+    const { review, attempt }: Partial<Place> =
+      place.round?.id === round.id && place.round.seed === round.seed ? place : {};
+    const isUnchanged =
+      file.commands.map(({ atUs }) => atUs).join() ===
+      sessionOf(round)
+        .commands.map(({ atUs }) => atUs)
+        .join();
+    if (isUnchanged) begin(round, review, attempt);
+    else void openRound(round, review, attempt);
   });
 }

@@ -33,7 +33,8 @@ export function eventText({ action }: Chain, event: Event, language: Language): 
 }
 
 /** What a component or a controller does, and when. */
-export const roleText = (pick: Pick, language: Language): string => say(language, `roles.${partsOf(pick).role}`);
+export const roleText = (pick: Pick & Partial<Event>, language: Language): string =>
+  say(language, `roles.${partsOf(pick).role}`, { context: pick.kind });
 
 /** Why a wrong pick has nothing to do when the step at `at` is asked for. */
 function idleText({ action, links }: Chain, { pick, at }: Try, language: Language): string {

@@ -36,7 +36,7 @@ test('a linked round is played on the stage and by keyboard, and its miss comes 
   expect(within(stage).getByText('Watches heartbeats, replaces pods')).not.toBeVisible();
   await waitFor(() => expect(stage.querySelector('[data-choice]')).not.toBeNull());
   await click('group', 'etcd', stage);
-  await shows('The API server and etcd carry every change.', stage);
+  await shows("The API server and etcd aren't answers.", stage);
   await click('group', 'kube-controller-manager', stage);
   await press('ReplicaSet controller', await find('group', 'Which controller?'));
   await shows('Not now. The ReplicaSet controller creates or deletes pods', guide());
@@ -74,17 +74,19 @@ test('a learner who changes the cluster goes back to the round with their answer
   await name('b2', 3);
 });
 
-test('a reload starts the round again, and the browser’s Back button leaves it', async () => {
+test('a reload keeps the answers, and a round that the browser’s Back button leaves keeps its miss', async () => {
   const app = await openApp();
   await click('tab', 'Learn');
   await press('What happens when you scale up?');
   await shows('The clock stops before each step', guide());
   await name('{PageDown}', 1);
+  await name('ab1', 2);
   await app.reload();
-  await find('button', 'Start', await region('Who acts next?'));
+  await find('img', 'Missed', await region('Who acts next?'));
   expect(podCount()).toBe(2);
   history.back();
   await waitFor(() => expect(store().activity.current.kind).toBe('sandbox'));
+  expect(dueKeys(progress().getState(), undefined)).toEqual(['recall:scale-up']);
 });
 
 test('while presenting, B is an answer and Page Down shows one', async () => {
@@ -97,6 +99,7 @@ test('while presenting, B is an answer and Page Down shows one', async () => {
   await find('group', 'Which controller?');
   await name('{PageDown}', 2);
   expect(document.querySelector('.blank')).toBeNull();
+  expect(progress().getState().review).toBeUndefined();
 });
 
 test('leaving a round returns to the user’s cluster, and an unknown round is refused', async () => {

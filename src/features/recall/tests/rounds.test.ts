@@ -35,10 +35,10 @@ const newPod = (also = '', atFirst = '', early = 'endpointslice') => [
   `replicaset: ${also} ${atFirst}`,
   `kube-scheduler: ${also}`,
   `start: containerd ${also}`,
-  `report: containerd nobody ${early}`,
+  `report: start containerd nobody ${early}`,
 ];
-const SERVICE = ['endpointslice:', 'kube-proxy:'];
-const OLD_POD = 'stop remove containerd endpointslice kube-proxy';
+const SERVICE = ['endpointslice: deployment replicaset', 'kube-proxy:'];
+const OLD_POD = 'stop remove containerd kubectl endpointslice kube-proxy';
 
 /** For each step, who acts, and what else is accepted. So is a status update while controllers run, and nothing else. */
 const EXPECTED: Record<RoundId, readonly string[]> = {
@@ -49,9 +49,9 @@ const EXPECTED: Record<RoundId, readonly string[]> = {
     'deployment:',
     ...newPod(),
     'deployment: replicaset endpointslice kube-proxy',
-    'replicaset: endpointslice kube-proxy',
+    'replicaset: deployment endpointslice kube-proxy',
   ],
-  drain: ['kubectl: node', ...newPod(`node kubectl ${OLD_POD}`), ...SERVICE],
+  drain: ['kubectl: node', ...newPod(`node ${OLD_POD}`), ...SERVICE],
   'lost-node': [
     'node: nobody',
     'eviction: node endpointslice kube-proxy nobody',
@@ -59,7 +59,7 @@ const EXPECTED: Record<RoundId, readonly string[]> = {
     ...SERVICE,
   ],
   'no-scheduler': ['deployment:', 'replicaset:', 'nobody:'],
-  'no-controllers': ['stop: containerd nobody', 'remove: containerd nobody', 'nobody:'],
+  'no-controllers': ['stop: containerd kubectl nobody', 'remove: containerd kubectl nobody', 'nobody:'],
   'unwatched-node': ['nobody:'],
 };
 
