@@ -27,11 +27,10 @@ test("the features' entries have their places in the menus, the palette and the 
 
   await app.user.click(screen.getByRole('tab', { name: 'Learn' }));
   const learn = screen.getByRole('tabpanel', { name: 'Learn' });
-  expect(textsOf(await within(learn).findAllByRole('button')).slice(0, 6)).toEqual([
+  expect(textsOf(await within(learn).findAllByRole('button')).slice(0, 5)).toEqual([
     'First hour',
     'Topics',
     'Challenges',
-    'Quiz',
     'Storm',
     'Stories',
   ]);
@@ -40,7 +39,6 @@ test("the features' entries have their places in the menus, the palette and the 
     'learn-lessons',
     'learn-challenges',
     'learn-exams',
-    'learn-recall',
     'learn-storm',
     'learn-stories',
   ]);

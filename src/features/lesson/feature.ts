@@ -1,5 +1,6 @@
 import { useStore } from 'zustand';
 import type { Feature } from '../../app/feature-api/feature.ts';
+import { slotCode } from '../../app/feature-api/Slot.tsx';
 import { hasLesson, store, useCurrentActivity } from '../../app/state/index.ts';
 import { lazy, lazyAction, lazyModule } from '../../app/ui/lazy.tsx';
 import { OWN_LESSON } from '../../app/state/session/link-request.ts';
@@ -47,7 +48,9 @@ export const lessonFeature: Feature = {
     },
     learnPanel: {
       before: 'stories',
-      View: lazy(() => import('./page/map/CourseList.tsx').then((module) => module.CourseList)),
+      View: lazy(() => import('./page/map/CourseList.tsx').then((module) => module.CourseList), {
+        needs: [slotCode('afterHour'), slotCode('reviewOffer')],
+      }),
     },
     overStage: [
       {

@@ -1,6 +1,5 @@
 import type { Feature } from '../../app/feature-api/feature.ts';
 import { translate } from '../../app/i18n/index.ts';
-import { learnLink } from '../../app/shell/rail/learn-link.ts';
 import { store, useCurrentActivity, type Activity } from '../../app/state/index.ts';
 import { lazy, lazyAction, lazyModule } from '../../app/ui/lazy.tsx';
 import { texts } from './text/index.ts';
@@ -22,11 +21,9 @@ export const recallFeature: Feature = {
     role: 'story',
   },
   slots: {
-    learnPanel: { before: 'stories', View: lazy(() => import('./page/Rounds.tsx').then((module) => module.Rounds)) },
-    hourRow: { View: lazy(() => import('./page/Rounds.tsx').then((module) => module.FirstRound)) },
+    afterHour: { View: lazy(() => import('./page/Rounds.tsx').then((module) => module.Rounds)) },
     reviewOffer: { View: lazy(() => import('./page/ReviewOffer.tsx').then((module) => module.ReviewOffer)) },
   },
-  menus: { learn: () => [learnLink('recall', translate('recall')('contents'), 'stories')] },
   hourExercise: () => {
     const t = translate('recall');
     return { text: t('invitation'), label: t('title'), run: () => void moveToRound('scale-up') };

@@ -1,4 +1,3 @@
-import { hasLesson } from '../activities/activity.ts';
 import { notifySessionEvent } from './session-notices.ts';
 import type { SessionNotice } from '../session/index.ts';
 import { hasWork } from '../session/user-work.ts';
@@ -12,8 +11,8 @@ export async function announceRestore(store: Store, notice: SessionNotice): Prom
   const isWork = hasWork(session.file);
   playback.setState({ loading: 'restoring' });
   await when(store, ({ loading }) => loading !== 'restoring');
-  // A lesson or a story that continues shows where the user is, and may have a cluster of its own.
-  const isGuided = (): boolean => hasLesson(activity.current) || storyPlayer.state.getState().story !== null;
+  // An activity or a story that continues shows where the user is, and may have a cluster of its own.
+  const isGuided = (): boolean => activity.entry !== undefined || storyPlayer.state.getState().story !== null;
   if (session.saved.present !== present || isGuided() || !isWork) return;
   notifySessionEvent(notice, store);
   const stops = [activity.state, storyPlayer.state].map((source) =>

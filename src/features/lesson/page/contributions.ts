@@ -16,8 +16,8 @@ declare module '../../../app/feature-api/feature.ts' {
     readonly lessonTask: { readonly sinceUs: number };
     /** After a lesson, and beside the first hour in Learn. */
     readonly reviewOffer: object;
-    /** The last rows of the first hour's list in Learn. */
-    readonly hourRow: object;
+    /** A section of Learn between the first hour and the topics. */
+    readonly afterHour: object;
   }
 
   interface Feature {

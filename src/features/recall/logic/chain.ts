@@ -57,13 +57,8 @@ const PAUSE_US = 10 * SECOND_US;
 function eventOf(step: ActionStep): Event {
   const [machine, process = ''] = step.actors[0]!.split('/');
   const component = process === 'kubelet' ? `kubelet/${machine}` : process;
-  return {
-    kind: step.kind,
-    atUs: step.atUs,
-    component,
-    detail: machine === 'users' ? undefined : DETAILS[step.kind],
-    step,
-  };
+  const detail = machine === 'users' ? undefined : DETAILS[step.kind];
+  return { kind: step.kind, atUs: step.atUs, component, detail, step };
 }
 
 const stepAt = ({ actor, about, atUs }: MarkRecord, kind: StepKind, params: ActionStep['params'] = {}): ActionStep => ({

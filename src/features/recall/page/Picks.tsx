@@ -1,7 +1,7 @@
-import { useMemo } from 'react';
 import { letterOf, type Question } from '../../../app/guide/document/model.ts';
 import { GlossaryContext, Text } from '../../../app/guide/document/Text.tsx';
 import { useLanguage, useTexts } from '../../../app/i18n/index.ts';
+import { store } from '../../../app/state/index.ts';
 import { useKeyBindings } from '../../../app/ui/index.ts';
 import { StageChoices } from '../../lesson/page/index.ts';
 import { missesAt, type Attempt } from '../logic/attempt.ts';
@@ -16,13 +16,17 @@ interface PicksProps {
   readonly onPick: ((pick: Pick) => void) | undefined;
 }
 
+/** Whether the round gets the keys. It doesn't while Learn or another entry of the top bar is open. */
+export const isInSight = (): boolean => store().settings.getState().railTab === '';
+
+const CHOICES = COMPONENTS.map((id) => ({ id, text: id, target: id }));
+
 /** The components on the stage. Selecting one there is the same as selecting its button. */
 function OnStage({ attempt: { component, latest }, onPick, note }: PicksProps & { readonly note: string | undefined }) {
   const { t } = useTexts('recall');
-  const choices = useMemo(() => COMPONENTS.map((id) => ({ id, text: id, target: id })), []);
   const missed = latest && !latest.aside ? latest.pick.component : undefined;
   const question: Question = {
-    ...{ kind: 'question', label: t('title'), choices, explanation: note, notAChoice: t('carriers') },
+    ...{ kind: 'question', label: t('title'), choices: CHOICES, explanation: note, notAChoice: t('carriers') },
     answer: component ?? missed,
     canRetry: component === undefined && missed !== undefined,
     isImmediate: true,
@@ -49,7 +53,7 @@ export function Picks(props: PicksProps) {
   ];
   useKeyBindings(
     'guide',
-    Object.fromEntries(byKey.map(([key, pick]) => [key.toLowerCase(), () => void onPick?.(pick)])),
+    Object.fromEntries(byKey.map(([key, pick]) => [key.toLowerCase(), () => isInSight() && void onPick?.(pick)])),
   );
   const node = component?.split('/')[1] ?? '';
   const question = !component ? t('title') : component === MANAGER ? t('ask.controller') : t('ask.kubelet', { node });

@@ -13,7 +13,7 @@ import type { Chain } from '../logic/chain.ts';
 import { COMPONENTS, type Pick } from '../logic/picks.ts';
 import { ACTION_US, keyOf, namesOf, ROUND_IDS } from '../logic/rounds.ts';
 import { Explanation, SoFar } from './Explanation.tsx';
-import { Picks } from './Picks.tsx';
+import { isInSight, Picks } from './Picks.tsx';
 import { backToLearn, reviewFrame } from './review.ts';
 import { keepPlace, openRound, startRound } from './start.ts';
 import { useMoment } from './useMoment.ts';
@@ -92,12 +92,13 @@ export function RoundGuide({ activity }: { readonly activity: Activity<'recall'>
     const otherComponent = (): void => setAttempt({ ...attempt, component: undefined, latest: undefined });
     return {
       step: { id: `${at} ${component}`, title, blocks },
-      back: component ? { label: tGuide('back'), run: otherComponent } : undefined,
-      next: {
-        label: skip ? t('skip') : tGuide('showAnswer'),
-        primary: false,
-        run: skip ?? (() => setAttempt(showAnswer)),
-      },
+      // A late click on Skip ahead must not show the next answer, so the two have different places.
+      back: skip
+        ? { label: t('skip'), run: skip }
+        : component
+          ? { label: tGuide('back'), run: otherComponent }
+          : undefined,
+      next: { label: tGuide('showAnswer'), primary: false, run: skip ? undefined : () => setAttempt(showAnswer) },
     };
   };
   const document: GuideDocument = {
@@ -108,7 +109,7 @@ export function RoundGuide({ activity }: { readonly activity: Activity<'recall'>
     ...(review && reviewFrame(review, isOver, language)),
   };
   // A clicker goes on even where there is no way back.
-  useKeyBindings('guide', { PageDown: () => void document.next?.run?.() });
+  useKeyBindings('guide', { PageDown: () => isInSight() && void document.next?.run?.() });
   return <FittedDocument document={document} />;
 }
 

@@ -45,7 +45,6 @@ export async function openPrepared(session: SessionFile): Promise<boolean> {
 /** Enters an activity in the open cluster, with nothing in front of the stage. */
 export function enter(activity: Activity): void {
   enterOpenCluster(store(), activity);
-  store().forget(({ key }) => key === 'restored');
   closePane('rail');
   closePane('drawer');
   navigate({ mode: 'stage', view: 'cluster' }, SCRIPTED);
@@ -96,12 +95,9 @@ export function startOnArrival(before: Topology | null): void {
     const place = JSON.parse(kept('kubeglass.round', 'tab') ?? '{}') as Partial<Place>;
     const { review, attempt }: Partial<Place> =
       place.round?.id === round.id && place.round.seed === round.seed ? place : {};
-    const isUnchanged =
-      file.commands.map(({ atUs }) => atUs).join() ===
-      sessionOf(round)
-        .commands.map(({ atUs }) => atUs)
-        .join();
-    if (isUnchanged) begin(round, review, attempt);
+    // A command in the past leaves another future behind.
+    if (!file.futures?.length && file.commands.length === sessionOf(round).commands.length)
+      begin(round, review, attempt);
     else void openRound(round, review, attempt);
   });
 }

@@ -67,6 +67,10 @@ test('a learner who changes the cluster goes back to the round with their answer
   const app = await openApp({ hash: '#recall=scale-up' });
   await press('Start', await region('Who acts next?'));
   await name('b1', 2);
+  await click('tab', 'Learn');
+  await keys('a');
+  await press('Close Learn');
+  expect(guide()).not.toHaveTextContent('Not now');
   await app.command({ type: 'kubectl', line: 'create namespace mine' });
   await press('Back to the round');
   await find('group', 'Who acts next?');
@@ -84,6 +88,7 @@ test('a reload keeps the answers, and a round that the browser’s Back button l
   await app.reload();
   await find('img', 'Missed', await region('Who acts next?'));
   expect(podCount()).toBe(2);
+  expect(document.body).not.toHaveTextContent('Your cluster is back');
   history.back();
   await waitFor(() => expect(store().activity.current.kind).toBe('sandbox'));
   expect(dueKeys(progress().getState(), undefined)).toEqual(['recall:scale-up']);

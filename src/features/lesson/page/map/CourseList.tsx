@@ -36,6 +36,7 @@ export function CourseList() {
   return (
     <section className="course" aria-label={t('course.label')}>
       <Hour course={course} />
+      <Slot name="afterHour" />
       <section id="learn-lessons" tabIndex={-1} className="learn__section" aria-label={t('course.topics')}>
         <h2>{t('course.topics')}</h2>
         <p>{t('course.topicsText')}</p>
@@ -83,7 +84,6 @@ function Hour({ course }: { readonly course: Course }) {
       <div>
         <p className="course__status">{partStatus(hour, course, tLesson)}</p>
         <Entries entries={hour.entries} course={course} />
-        <Slot name="hourRow" />
       </div>
       <HourPicture />
     </section>

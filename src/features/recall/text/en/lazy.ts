@@ -1,10 +1,7 @@
 export const recall = {
   title: 'Who acts next?',
-  about:
-    'Interviews and exams ask "What happens when…?". Name each component in turn, and the cluster plays the steps that you name.',
-  firstRound: 'Who acts next? Round 1',
+  about: 'After the hour, test yourself as an interview would: name each component in a chain of events.',
   lastStep: 'Step {{number}}:',
-  contents: 'Quiz',
   best: 'Best: {{right}} of {{of}}',
   invitation:
     'To finish, prove it. In **Who acts next?**, you explain step by step what happens when you scale an app.',

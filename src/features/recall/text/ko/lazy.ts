@@ -3,11 +3,8 @@ import type { recall as english } from '../en/lazy.ts';
 
 export const recall: Translation<typeof english> = {
   title: '다음은 누구 차례일까?',
-  about:
-    '면접과 시험에서는 “…하면 무슨 일이 일어나나요?”라고 묻습니다. 컴포넌트를 차례로 고르면 클러스터가 그 단계를 재생합니다.',
-  firstRound: '다음은 누구 차례일까? 1라운드',
+  about: '한 시간 과정을 마쳤다면 면접처럼 확인해 보세요. 동작하는 컴포넌트를 차례로 고릅니다.',
   lastStep: '{{number}}단계:',
-  contents: '퀴즈',
   best: '최고 기록: {{of}}개 중 {{right}}개',
   invitation:
     '마지막으로 직접 확인해 보세요. **다음은 누구 차례일까?** 연습에서는 앱을 스케일할 때 일어나는 일을 한 단계씩 설명합니다.',
