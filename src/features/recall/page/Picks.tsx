@@ -72,7 +72,7 @@ export function Picks(props: PicksProps) {
       data-focus
       data-playing={!onPick || undefined}
     >
-      <h3>{question}</h3>
+      <h2>{question}</h2>
       <OnStage {...props} note={component ? t('ask.onStage') : undefined} />
       <div className="recall__picks">
         {picks.map((pick, index) => (

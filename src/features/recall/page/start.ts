@@ -45,6 +45,8 @@ export async function openPrepared(session: SessionFile): Promise<boolean> {
 /** Enters an activity in the open cluster, with nothing in front of the stage. */
 export function enter(activity: Activity): void {
   enterOpenCluster(store(), activity);
+  // Leaving leads back to the user's cluster, and the notice would move the answers.
+  store().forget(({ key }) => key === 'session-kept');
   closePane('rail');
   closePane('drawer');
   navigate({ mode: 'stage', view: 'cluster' }, SCRIPTED);

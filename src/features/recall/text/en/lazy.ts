@@ -13,7 +13,7 @@ export const recall = {
     'new-deployment': 'What happens when you create a Deployment?',
     rollout: 'What happens when you change the image?',
     drain: 'What happens when you drain a node?',
-    'lost-node': 'What happens when a node fails?',
+    'lost-node': 'What happens when a node loses power?',
     'no-scheduler': 'What if you scale up without a scheduler?',
     'no-controllers': 'What if you delete a pod without controllers?',
     'unwatched-node': 'What if a node fails without controllers?',

@@ -16,7 +16,7 @@ export const recall: Translation<typeof english> = {
     'new-deployment': '디플로이먼트를 만들면 어떻게 될까요?',
     rollout: '이미지를 바꾸면 어떻게 될까요?',
     drain: '노드를 드레인하면 어떻게 될까요?',
-    'lost-node': '노드에 장애가 나면 어떻게 될까요?',
+    'lost-node': '노드의 전원이 꺼지면 어떻게 될까요?',
     'no-scheduler': '스케줄러 없이 레플리카를 늘리면?',
     'no-controllers': '컨트롤러 없이 파드를 삭제하면?',
     'unwatched-node': '컨트롤러가 없는데 노드에 장애가 나면?',
