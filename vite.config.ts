@@ -8,7 +8,7 @@ import { build, defineConfig, type InlineConfig, type Plugin, type Rolldown } fr
 import { defineBuild } from './scripts/fresh-build.mjs';
 import { initialChunks } from './scripts/initial-chunks.ts';
 import { lessonCatalog } from './scripts/lesson-catalog-plugin.ts';
-import { isLessonPageFile } from './scripts/lesson-pages/pages.ts';
+import { isLessonPageFile } from './scripts/lesson-pages/addresses.ts';
 import { lessonPages } from './scripts/lesson-pages/plugin.ts';
 import { licences } from './scripts/licences-plugin.mjs';
 import { pageChunks, workerChunks } from './scripts/shared-chunks.ts';

@@ -22,6 +22,7 @@ const inputs = [
   'scripts/shared-chunks.json',
   'scripts/shared-chunks.ts',
   'scripts/single-file.ts',
+  'articles',
   'lessons',
   'tsconfig',
   'public',

@@ -1,16 +1,22 @@
 import type { LessonLanguage, LessonText } from '../../src/features/lesson/logic/lesson.ts';
-import { fill, placeholdersIn } from '../../src/features/lesson/logic/values.ts';
-import type { CourseLesson } from './course.ts';
-import { escapeHtml, placeholdersOf, publicSteps, renderSteps } from './lesson-text.ts';
+import { placeholdersIn } from '../../src/features/lesson/logic/values.ts';
+import { appPath, pathOf, PREVIEW, previewTags, rootFrom } from './addresses.ts';
+import { articleBody, placeholdersOf } from './article-body.ts';
+import { textIn, type CourseLesson } from './course.ts';
+import { coverFile } from './figure.ts';
+import { frontPageBody, inReadingOrder, partOf } from './front-page.ts';
+import { escapeHtml, link, markdownHtml, tag } from './html.ts';
 import { PICTURE_SIZE, pictureName, type Pictures } from './pictures.ts';
+import { stillsName, type Recording } from './recording.ts';
 import { texts } from './texts.ts';
 
-// Paths in this file are relative to the root of the site, and a page's path ends with a slash.
+export { readCourse } from './course.ts';
 
 const LANGUAGES = ['en', 'ko'] as const;
-const POLICY = "default-src 'none'; style-src 'self'; img-src 'self' data:; base-uri 'none'; form-action 'none'";
+const POLICY =
+  "default-src 'none'; script-src 'self'; frame-src 'self'; font-src 'self'; style-src 'self'; img-src 'self' data:; base-uri 'none'; form-action 'none'";
 
-const PICTURE = 'preview.png';
+const COVER = 'cover.svg';
 
 interface Page {
   /** Undefined for the index of the course. */
@@ -21,109 +27,77 @@ interface Page {
   readonly title: string;
   readonly description: string;
   readonly picture?: Uint8Array | undefined;
+  /** An SVG file for the index. */
+  readonly cover?: string | undefined;
   /** HTML. */
   readonly body: string;
 }
 
-/** Whether a built file belongs to the static pages, and not to the app. */
-export const isLessonPageFile = (path: string): boolean => /^(ko\/)?lessons\/|^sitemap\.xml$/.test(path);
-
-const pathOf = (language: LessonLanguage, id?: string): string =>
-  `${language === 'en' ? '' : `${language}/`}lessons/${id === undefined ? '' : `${id}/`}`;
-
-/** The relative URL of the site's root, seen from a page. */
-const rootFrom = (path: string): string => path.replace(/[^/]+/g, '..');
-
-const appPath = (language: LessonLanguage, id?: string): string =>
-  (language === 'en' ? '' : `?lang=${language}`) + (id === undefined ? '' : `#lesson=${id}`);
-
-const link = (url: string, text: string, attributes = ''): string =>
-  `<a href="${escapeHtml(url)}"${attributes}>${escapeHtml(text)}</a>`;
-
-const textIn = ({ texts }: CourseLesson, language: LessonLanguage): LessonText =>
-  texts.find((text) => text.language === language) ?? texts[0]!;
-
-const linkTo = (root: string, entry: CourseLesson, language: LessonLanguage): string => {
-  const text = textIn(entry, language);
-  return link(root + pathOf(text.language, entry.lesson.id), text.title);
-};
-
-const summaryOf = ({ lesson }: CourseLesson, text: LessonText): string => fill(text.summary, placeholdersOf(lesson));
-
-/** The contents of all static files, by path. Without `siteUrl`, there is no sitemap and the site's URLs are relative. */
+/**
+ * The contents of all pages and their pictures, by path. Without `siteUrl`, there is no sitemap and the site's URLs are
+ * relative. A lesson without a recording has placeholders for its values, and buttons for its figures.
+ */
 export function lessonPageFiles(
-  course: readonly CourseLesson[],
+  lessons: readonly CourseLesson[],
   siteUrl: string | undefined,
   pictures: Pictures,
+  recordings: ReadonlyMap<string, Recording> = new Map(),
 ): Map<string, string | Uint8Array> {
-  const pages = [
-    ...LANGUAGES.map((language) => indexPage(course, language)),
-    ...course.flatMap((entry) => entry.texts.map((text) => lessonPage(course, entry, text, pictures))),
-  ];
-  const files = new Map<string, string | Uint8Array>(
-    pages.map((page) => [`${pathOf(page.language, page.id)}index.html`, renderPage(page, siteUrl)]),
+  const course = inReadingOrder(lessons);
+  const files = new Map<string, string | Uint8Array>();
+  const articles = course.flatMap((entry, at) =>
+    entry.texts.map((text) => lessonPage(entry, text, course[at + 1], pictures, recordings.get(entry.lesson.id))),
   );
-  for (const { language, id, picture } of pages) if (picture) files.set(pathOf(language, id) + PICTURE, picture);
+  for (const { language, id, picture, cover } of articles) {
+    if (picture) files.set(pathOf(language, id) + PREVIEW, picture);
+    if (cover) files.set(pathOf(language, id) + COVER, cover);
+  }
+  const coverOf = (path: string): string | undefined => [COVER, PREVIEW].find((name) => files.has(path + name));
+  const indexes = LANGUAGES.map((language): Page => {
+    const { courseTitle: title, courseSummary: description } = texts[language];
+    const body = frontPageBody(course, language, coverOf);
+    return { id: undefined, language, languages: LANGUAGES, title, description, body };
+  });
+  const pages = [...indexes, ...articles];
+  for (const page of pages) files.set(`${pathOf(page.language, page.id)}index.html`, renderPage(page, siteUrl));
   if (siteUrl !== undefined) files.set('sitemap.xml', renderSitemap(pages, siteUrl));
   return files;
 }
 
-function indexPage(course: readonly CourseLesson[], language: LessonLanguage): Page {
+function lessonPage(
+  entry: CourseLesson,
+  text: LessonText,
+  following: CourseLesson | undefined,
+  pictures: Pictures,
+  recording: Recording | undefined,
+): Page {
+  const { lesson, article } = entry;
+  const { id, isChallenge, minutes } = lesson;
+  const { language, title, summary } = text;
   const t = texts[language];
-  const root = rootFrom(pathOf(language));
-  const item = (entry: CourseLesson): string =>
-    `<li>${linkTo(root, entry, language)}<br>${escapeHtml(summaryOf(entry, textIn(entry, language)))}</li>`;
-  const chapters = [...new Set(course.map(({ chapter }) => chapter))].flatMap((chapter) => [
-    `<h2>${escapeHtml(t.chapters[chapter] ?? chapter)}</h2>`,
-    `<ol>\n${course
-      .filter((entry) => entry.chapter === chapter)
-      .map(item)
-      .join('\n')}\n</ol>`,
-  ]);
-  const body = [`<p>${link(root + appPath(language), t.openApp, ' class="start"')}</p>`, ...chapters].join('\n');
-  return { id: undefined, language, languages: LANGUAGES, title: t.courseTitle, description: t.courseSummary, body };
-}
-
-function lessonPage(course: readonly CourseLesson[], entry: CourseLesson, text: LessonText, pictures: Pictures): Page {
-  const { lesson } = entry;
-  const { language } = text;
-  const t = texts[language];
-  const root = rootFrom(pathOf(language, lesson.id));
-  const label = lesson.isChallenge ? t.startChallenge : t.startLesson;
-  const start = link(root + appPath(language, lesson.id), label, ' class="start"');
-  const hasValues = placeholdersIn(JSON.stringify(publicSteps(lesson, text))).length > 0;
-  const next = course[course.indexOf(entry) + 1];
-  const picture = pictures.get(pictureName(lesson.id, language));
+  const root = rootFrom(pathOf(language, id));
+  const context = { root, language, values: recording?.steps.at(-1)?.values ?? placeholdersOf(lesson) };
+  const hasPlaceholders = !recording && !isChallenge && placeholdersIn(JSON.stringify(text.steps)).length > 0;
+  const picture = pictures.get(pictureName(id, language));
   const size = { width: String(PICTURE_SIZE.width), height: String(PICTURE_SIZE.height) };
+  const part = link(`${root}${pathOf(language)}#${partOf(entry)}`, t.chapters[partOf(entry)] ?? partOf(entry));
+  const start = link(root + appPath(language, id), isChallenge ? t.startChallenge : t.startLesson, {
+    class: 'button start',
+  });
+  const next = following && textIn(following, language);
+  const onward = next ? link(root + pathOf(next.language, following.lesson.id), `${t.next}: ${next.title}`) : '';
   const body = [
-    ...(picture ? [tag('img', { class: 'preview', src: PICTURE, alt: t.picture(text.title), ...size })] : []),
-    `<p>${start} <small>${t.minutes(lesson.minutes)}</small></p>`,
-    `<p><small>${escapeHtml(t.interactive + (hasValues ? ` ${t.placeholders}` : ''))}</small></p>`,
-    renderSteps(lesson, text, (id) => root + appPath(language, id)),
-    ...(lesson.isChallenge ? [] : [`<p>${start}</p>`]),
-    ...(next ? [`<p>${t.next}: ${linkTo(root, next, language)}</p>`] : []),
+    `<p class="eyebrow">${part} · ${t.minutes(minutes)}</p>`,
+    `<h1>${escapeHtml(title)}</h1>`,
+    `<p class="lead">${article ? markdownHtml(article.lead[language], context) : escapeHtml(summary)}</p>`,
+    hasPlaceholders ? `<p class="soft">${t.placeholders}</p>` : '',
+    picture && !recording ? tag('img', { class: 'preview', src: PREVIEW, alt: t.picture(title), ...size }) : '',
+    articleBody(entry, text, root, recording),
+    `<p class="onward">${start} ${onward}</p>`,
   ].join('\n');
+  const still = recording?.stills[stillsName(Object.keys(article?.figures ?? {})[0] ?? '', language)]?.wide;
   const languages = entry.texts.map((one) => one.language);
-  return { id: lesson.id, language, languages, title: text.title, description: summaryOf(entry, text), picture, body };
-}
-
-/** The tags of a link preview that need an absolute URL, as attributes of `<meta>` elements. */
-export function previewTags(
-  siteUrl: string | undefined,
-  path: string,
-  hasPicture = false,
-): readonly Record<string, string>[] {
-  if (siteUrl === undefined) return [{ name: 'twitter:card', content: 'summary' }];
-  return [
-    { property: 'og:url', content: siteUrl + path },
-    { property: 'og:image', content: siteUrl + (hasPicture ? path : '') + PICTURE },
-    { name: 'twitter:card', content: 'summary_large_image' },
-  ];
-}
-
-function tag(name: string, attributes: Record<string, string>): string {
-  const pairs = Object.entries(attributes).map(([key, value]) => ` ${key}="${escapeHtml(value)}"`);
-  return `<${name}${pairs.join('')}>`;
+  return { id, language, languages, title, description: summary, picture, cover: still && coverFile(still), body };
 }
 
 function renderHead(
@@ -154,19 +128,21 @@ function renderHead(
     ...languages.map((other) => alternate(other, other)),
     alternate('x-default', languages[0]!),
     tag('link', { rel: 'icon', type: 'image/svg+xml', href: `${root}favicon.svg` }),
-    tag('link', { rel: 'stylesheet', href: `${root}lessons/page.css` }),
+    ...['theme', 'page'].map((name) => tag('link', { rel: 'stylesheet', href: `${root}lessons/${name}.css` })),
+    `${tag('script', { type: 'module', src: `${root}lessons/live.js` })}</script>`,
   ].join('\n');
 }
 
 function renderPage(page: Page, siteUrl: string | undefined): string {
-  const { id, language, languages, title, description, body } = page;
+  const { id, language, languages, body } = page;
   const root = rootFrom(pathOf(language, id));
   const navigation = [
-    link(root + appPath(language), 'Kubeglass'),
-    ...(id === undefined ? [] : [link(root + pathOf(language), texts[language].allLessons)]),
+    link(root + pathOf(language), 'Kubeglass'),
+    ...(id === undefined ? [] : [link(root + pathOf(language), texts[language].allArticles)]),
+    link(root + appPath(language), texts[language].simulator),
     ...languages
       .filter((other) => other !== language)
-      .map((other) => link(root + pathOf(other, id), texts[other].languageName, ` lang="${other}"`)),
+      .map((other) => link(root + pathOf(other, id), texts[other].languageName, { lang: other })),
   ];
   return `<!doctype html>
 <html lang="${language}">
@@ -175,9 +151,7 @@ ${renderHead(page, siteUrl)}
 </head>
 <body>
 <nav>${navigation.join(' ')}</nav>
-<main>
-<h1>${escapeHtml(title)}</h1>
-<p>${escapeHtml(description)}</p>
+<main class="${id === undefined ? 'front' : 'article'}">
 ${body}
 </main>
 </body>

@@ -6,8 +6,9 @@ import { PNG } from 'pngjs';
 import { build } from 'vite';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { placeholdersIn } from '../../src/features/lesson/logic/values.ts';
+import { isLessonPageFile } from './addresses.ts';
 import { readCourse } from './course.ts';
-import { isLessonPageFile, lessonPageFiles } from './pages.ts';
+import { lessonPageFiles } from './pages.ts';
 import { lessonPages } from './plugin.ts';
 import { parseSiteUrl } from './site-url.ts';
 

@@ -1,22 +1,39 @@
+import { hour as englishHour } from '../../src/features/lesson/text/en/hour.ts';
 import { lesson as english } from '../../src/features/lesson/text/en/lesson.ts';
+import { hour as koreanHour } from '../../src/features/lesson/text/ko/hour.ts';
 import { lesson as korean } from '../../src/features/lesson/text/ko/lesson.ts';
 
 const en = {
   languageName: 'English',
   locale: 'en_US',
-  courseTitle: 'Learn Kubernetes in your browser',
-  courseSummary: 'Hands-on lessons and troubleshooting challenges on a simulated cluster, with nothing to install.',
-  allLessons: english.allLessons as string,
-  openApp: 'Open Kubeglass',
-  startLesson: 'Start the lesson',
+  courseTitle: 'How Kubernetes works',
+  courseSummary: 'Short articles, illustrated by a simulated cluster. Select any figure to see it run in your browser.',
+  allArticles: 'All articles',
+  simulator: 'Simulator',
+  startLesson: 'Do it yourself in the lesson',
   startChallenge: 'Start the challenge',
   minutes: (count: number): string => (count === 1 ? '1 minute' : `${count} minutes`),
-  interactive: 'This is the text of an interactive lesson, which runs on a simulated cluster in your browser.',
   placeholders: 'Words in angle brackets stand for names and numbers from your own run.',
   picture: (title: string): string => `The simulated cluster in “${title}”`,
   next: 'Next',
+  showAnswer: 'Show the answer',
+  whyNot: (letter: string): string => `Not ${letter}:`,
+  tryGoal: 'Try this goal in the lesson',
+  readOn: 'Read on (this may give the solution away)',
+  showSummary: 'Show the summary',
+  play: 'Play this',
+  showFigure: 'Show this figure',
+  starting: 'Starting…',
+  stop: 'Stop',
+  liveFigure: 'Live figure',
+  inWords: 'What the figure shows',
+  about: {
+    hour: 'Start here, and read these in order. They assume only that you know Docker.',
+    challenges: 'Something is broken, and you find out what. These pages show only the problem.',
+  } as Readonly<Partial<Record<string, string>>>,
   chapters: {
-    tour: 'Getting started',
+    tour: 'A first look',
+    hour: englishHour.title,
     ...english.course.chapters,
     challenges: english.contents.challenges,
   } as Readonly<Record<string, string>>,
@@ -25,19 +42,38 @@ const en = {
 const ko: typeof en = {
   languageName: '한국어',
   locale: 'ko_KR',
-  courseTitle: '브라우저에서 배우는 쿠버네티스',
-  courseSummary: '설치 없이 시뮬레이션 클러스터에서 실습하는 레슨과 트러블슈팅 도전 과제입니다.',
-  allLessons: korean.allLessons,
-  openApp: 'Kubeglass 열기',
-  startLesson: '레슨 시작',
+  courseTitle: '쿠버네티스의 동작 원리',
+  courseSummary: '시뮬레이션 클러스터의 그림으로 설명하는 짧은 글입니다. 그림을 선택하면 브라우저에서 바로 실행됩니다.',
+  allArticles: '모든 글',
+  simulator: '시뮬레이터',
+  startLesson: '레슨에서 직접 해 보기',
   startChallenge: '도전 과제 시작',
   minutes: (count) => `${count}분`,
-  interactive: '브라우저의 시뮬레이션 클러스터에서 진행하는 실습 레슨의 본문입니다.',
   placeholders: '꺾쇠괄호 안의 단어는 실습할 때 실제 이름과 숫자로 바뀝니다.',
   picture: (title) => `“${title}”의 시뮬레이션 클러스터`,
   next: '다음',
-  chapters: { tour: '시작하기', ...korean.course.chapters, challenges: korean.contents.challenges },
+  showAnswer: '정답 보기',
+  whyNot: (letter) => `${letter}가 아닌 이유:`,
+  tryGoal: '레슨에서 이 목표에 도전하기',
+  readOn: '계속 읽기(풀이가 드러날 수 있음)',
+  showSummary: '요약 보기',
+  play: '실행해 보기',
+  showFigure: '그림 보기',
+  starting: '시작하는 중…',
+  stop: '중지',
+  liveFigure: '실행 중인 그림',
+  inWords: '그림의 내용',
+  about: {
+    hour: '여기서 시작해 순서대로 읽으세요. Docker만 알면 됩니다.',
+    challenges: '무엇이 고장 났는지 직접 찾는 과제입니다. 여기에서는 증상만 보여 줍니다.',
+  },
+  chapters: {
+    tour: '먼저 둘러보기',
+    hour: koreanHour.title,
+    ...korean.course.chapters,
+    challenges: korean.contents.challenges,
+  },
 };
 
-/** The text around the lessons on the static pages. */
+/** The text around the lessons in the articles. */
 export const texts = { en, ko };

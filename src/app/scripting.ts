@@ -1,6 +1,9 @@
 import type { ClockCommand, CommandResult, SimulationCommand } from '../protocol/index.ts';
 import { viewUs, type Store } from './state/index.ts';
 import { keepAwake, wake } from './state/time/rest.ts';
+import type { Figure } from './export/figure.ts';
+import type { PlayedLesson } from './feature-api/feature.ts';
+import { contributions } from './feature-api/index.ts';
 import { FrameStatistics, type FrameStats } from './frame-statistics.ts';
 import { afterFirstPicture } from './ui/first-picture.ts';
 import { wakeFrames, watchFrames } from './ui/frames.ts';
@@ -34,6 +37,8 @@ export interface Scripting {
     options?: { readonly timeoutMs?: number },
   ): Promise<ScriptState>;
   frameStats(): FrameStats;
+  figure(): Promise<Figure>;
+  playLesson(id: string): Promise<PlayedLesson>;
 }
 
 const clockTypes = ['play', 'pause', 'speed', 'step', 'next', 'advance'];
@@ -162,6 +167,8 @@ export function openScripting(store: Store): void {
     state: () => complete(store, commands),
     when: (predicate, options = {}) => when(store, commands, predicate, options.timeoutMs ?? 60_000),
     frameStats: () => (wakeFrames(), statistics.take()),
+    figure: async () => (await Promise.all([import('./export/figure.ts'), scripting.state()]))[0].figureOfStage(),
+    playLesson: async (id) => (await Promise.all([contributions('playLesson')[0]!.load(), scripting.state()]))[0](id),
   };
   Object.assign(window, { kubeglass: scripting });
 }

@@ -11,7 +11,9 @@ const SETTLE_FRAMES = 10;
 const DIAGRAM_WIDTHS = [930, 1_500, 2_400];
 
 /** Whether the current view's code is still downloading. */
-const isLoading = (): boolean => document.querySelector('.stage figure:empty, .drawn-view__content:empty') !== null;
+const isLoading = (): boolean =>
+  (stageElement() as Element | null) === null ||
+  document.querySelector('.stage figure:empty, .drawn-view__content:empty') !== null;
 
 async function waitForPaint(signal: AbortSignal): Promise<void> {
   const settled = new Promise((resolve) => setTimeout(resolve, SETTLE_MS));

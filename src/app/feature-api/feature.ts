@@ -55,6 +55,17 @@ export interface Feature {
   readonly describeWork?: LazyModule<(key: string, text: string, language: Language) => WorkDescription | undefined>;
   readonly files?: FileHandlers;
   readonly loadSlidePlayer?: StoreOptions['loadSlidePlayer'];
+  readonly playLesson?: LazyModule<(id: string) => Promise<PlayedLesson>>;
+}
+
+/** A lesson that was played out of sight, with its solutions. See `kubeglass.playLesson` in docs/SCRIPTING.md. */
+export interface PlayedLesson {
+  readonly steps: readonly {
+    readonly id: string;
+    readonly values: Readonly<Record<string, string | number>>;
+    readonly commands: readonly { readonly atUs: number; readonly line: string; readonly output: string }[];
+  }[];
+  readonly show: (step: string, language?: Language) => Promise<void>;
 }
 
 export interface Course {

@@ -75,6 +75,7 @@ export const slidesFeature: Feature = {
   mergeWork: lazyModule(() => import('./page/presenter/saved-notes.ts').then((module) => module.mergeNotes)),
   loadSlidePlayer,
   presentLesson,
+  playLesson: lazyModule(() => import('./page/played-lesson.ts').then((module) => module.playLesson)),
   playToStep: lazyModule(() => import('./page/play-to-step.ts').then((module) => module.playToStep)),
   lessonEditorAction: {
     label: () => translate('slides')('fromEditor'),

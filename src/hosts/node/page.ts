@@ -38,7 +38,10 @@ export function pageRoutes(folder: string, framedBy: readonly string[] = [], out
 export function staticRoutes(folder: string, basePath = '/', framedBy: readonly string[] = []): Hono {
   const app = new Hono();
   // Workers get their policy from the header, not from the page's <meta> element.
-  app.use(pageHeaders(`${statedPolicy(folder)}; ${frameAncestors(framedBy)}`));
+  // An article's live figure is the page in a frame.
+  app.use(
+    pageHeaders(`${statedPolicy(folder)}; frame-src 'self'; ${frameAncestors([...new Set(["'self'", ...framedBy])])}`),
+  );
   if (basePath !== '/') app.get(basePath.slice(0, -1), (c) => c.redirect(basePath, 308));
   app.get(`${basePath}*`, addTrailingSlash(folder, basePath), files(folder, basePath));
   return app;

@@ -23,7 +23,7 @@ test('serves the page unchanged, with its policy as a header', async () => {
   const response = await (await serve()).get('/');
   expect(await response.text()).toBe(html);
   expect(Object.fromEntries(response.headers)).toMatchObject({
-    'content-security-policy': "script-src 'self'; frame-ancestors 'none'",
+    'content-security-policy': "script-src 'self'; frame-src 'self'; frame-ancestors 'self'",
     'cache-control': 'no-cache',
     'x-content-type-options': 'nosniff',
     'referrer-policy': 'no-referrer',

@@ -1,4 +1,4 @@
-import { escapeXml, tag, type Drawing } from './markup.ts';
+import { escapeXml, tag, type Box, type Drawing } from './markup.ts';
 import { fontOf } from './text.ts';
 
 /** In CSS pixels. */
@@ -15,13 +15,14 @@ function wrap(paragraph: string, width: number, context: OffscreenCanvasRenderin
   return lines;
 }
 
-/** Writes paragraphs under a picture that ends at `top`. `bottom` is the new height. */
+/** Writes paragraphs under a picture. `bottom` is where they end. */
 export function drawKey(
   drawing: Drawing,
   paragraphs: readonly string[],
   style: CSSStyleDeclaration,
-  { top, width }: { readonly top: number; readonly width: number },
+  { x, y, width, height }: Box,
 ): { readonly markup: string; readonly bottom: number } {
+  const top = y + height;
   if (paragraphs.length === 0) return { markup: '', bottom: top };
   const context = new OffscreenCanvas(1, 1).getContext('2d')!;
   context.font = `${SIZE}px ${style.fontFamily}`;
@@ -29,7 +30,7 @@ export function drawKey(
   const lines = paragraphs.flatMap((paragraph) => wrap(paragraph, 0.94 * width - 2 * MARGIN, context));
   const font = { ...fontOf(style, 1), 'font-size': SIZE, ...drawing.paint('fill', style.color) };
   const texts = lines.map((line, at) =>
-    tag('text', { x: MARGIN, y: top + at * LINE + SIZE, ...font }, escapeXml(line)),
+    tag('text', { x: x + MARGIN, y: top + at * LINE + SIZE, ...font }, escapeXml(line)),
   );
   return { markup: texts.join(''), bottom: top + lines.length * LINE + MARGIN };
 }

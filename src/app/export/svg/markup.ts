@@ -11,9 +11,14 @@ export interface Box {
 export const escapeXml = (text: string): string =>
   text.replace(/[&<>"]/g, (char) => `&#${char.charCodeAt(0)};`).replace(/\p{Cc}|\p{Cs}/gu, ' ');
 
+/** Values that an attribute has anyway. */
+const DEFAULTS = new Set(['fill-rule=nonzero', 'stroke-linecap=butt', 'stroke-linejoin=miter', 'stroke=none', 'rx=0']);
+
 export function tag(name: string, attributes: Attributes, content = ''): string {
   const written = Object.entries(attributes).map(([key, value]) =>
-    value === undefined ? '' : ` ${key}="${typeof value === 'number' ? Number(value.toFixed(3)) : escapeXml(value)}"`,
+    value === undefined || DEFAULTS.has(`${key}=${value}`)
+      ? ''
+      : ` ${key}="${typeof value === 'number' ? Number(value.toFixed(2)) : escapeXml(value)}"`,
   );
   return `<${name}${written.join('')}${content === '' ? '/>' : `>${content}</${name}>`}`;
 }

@@ -1,11 +1,13 @@
 import { drawBox, radiusOf } from './boxes.ts';
+import { croppedBox, paintedPart } from './crop.ts';
 import { drawKey } from './key.ts';
 import { Drawing, escapeXml, tag, type Box } from './markup.ts';
 import { drawText, fontOf, joinTextRuns, withGeneratedContent } from './text.ts';
 
 /** Controls that are of no use in a picture. */
-const CONTROLS =
-  '.view-buttons, .messages, .react-flow__attribution, .tray, .menu__anchor, .to-present, .picture__tip, .stage__gliding';
+const CONTROLS = `.view-buttons, .messages, .react-flow__attribution, .tray, .menu__anchor, .to-present, .picture__tip,
+  .stage__gliding, .stage__toolbar, .grip, .pull-hint, .load-slider, .zone__power, .workload__scale, .icon-button,
+  .fitted__more, [data-control], button .lucide-chevron-down, button .lucide-chevron-right`;
 const GEOMETRY = ['d', 'points', 'x', 'y', 'x1', 'y1', 'x2', 'y2', 'cx', 'cy', 'r', 'rx', 'ry', 'width', 'height'];
 
 interface Layer {
@@ -25,27 +27,30 @@ interface Place {
   readonly clips: readonly string[];
 }
 
-/**
- * Converts what an element shows to an SVG of plain shapes and text, which doesn't need a browser to open. The
- * paragraphs of `key` are written under it, and `margin` pixels of background are added on each side.
- */
-export function svgOf(root: HTMLElement, key: readonly string[] = [], margin = 0): string {
-  const { x, y, width, height: top } = root.getBoundingClientRect();
-  const drawing = new Drawing();
+interface SvgOptions {
+  /** Paragraphs to write under the picture. */
+  readonly key?: readonly string[];
+  /** Leaves out the empty space around what is drawn. */
+  readonly isCropped?: boolean;
+}
+
+/** Converts what an element shows to an SVG of plain shapes and text, which doesn't need a browser to open. */
+export function svgOf(root: HTMLElement, { key = [], isCropped = false }: SvgOptions = {}): string {
+  const { x, y, width, height } = root.getBoundingClientRect();
+  const [drawing, style] = [new Drawing(), getComputedStyle(root)];
   const toLocal = new DOMMatrix().translate(-x, -y);
   const place: Place = { drawing, toLocal, scale: 1, ellipsisX: Infinity, layers: [], clips: [] };
-  const content = withGeneratedContent(root, () => stack(drawElement(root, place), place.layers));
-  const { markup: legend, bottom: height } = drawKey(drawing, key, getComputedStyle(root), { top, width });
-  const background = drawing.paint('fill', getComputedStyle(root).getPropertyValue('--ground'));
+  const content = joinTextRuns(withGeneratedContent(root, () => stack(drawElement(root, place), place.layers)));
+  const frame = { x: 0, y: 0, width, height };
+  const picture = isCropped ? croppedBox(content, frame) : frame;
+  const { markup: legend, bottom } = drawKey(drawing, key, style, picture);
+  const size = { width: picture.width, height: bottom - picture.y };
+  const background = { ...picture, ...size, ...drawing.paint('fill', style.getPropertyValue('--ground')) };
   const namespaces = { xmlns: 'http://www.w3.org/2000/svg', 'xmlns:xlink': 'http://www.w3.org/1999/xlink' };
-  const size = { width: width + 2 * margin, height: height + 2 * margin };
   return tag(
     'svg',
-    { ...namespaces, ...size, viewBox: `${-margin} ${-margin} ${size.width} ${size.height}` },
-    tag('defs', {}, drawing.definitions.join('')) +
-      tag('rect', { x: -margin, y: -margin, ...size, ...background }) +
-      joinTextRuns(content) +
-      legend,
+    { ...namespaces, ...size, viewBox: `${picture.x} ${picture.y} ${size.width} ${size.height}` },
+    tag('defs', {}, drawing.definitions.join('')) + tag('rect', background) + content + legend,
   );
 }
 
@@ -133,11 +138,12 @@ function drawContent(element: Element, style: CSSStyleDeclaration, place: Place)
 }
 
 function drawCanvas(canvas: HTMLCanvasElement, box: Box): string {
-  if (canvas.width === 0 || canvas.height === 0) return '';
-  // A canvas that a worker draws on can be copied, but not read.
-  const copy = Object.assign(document.createElement('canvas'), { width: canvas.width, height: canvas.height });
-  copy.getContext('2d')!.drawImage(canvas, 0, 0);
-  return tag('image', { ...box, preserveAspectRatio: 'none', 'xlink:href': copy.toDataURL() });
+  const part = paintedPart(canvas);
+  if (!part) return '';
+  const [across, down] = [box.width / canvas.width, box.height / canvas.height];
+  const corner = { x: box.x + part.x * across, y: box.y + part.y * down };
+  const size = { width: part.width * across, height: part.height * down };
+  return tag('image', { ...corner, ...size, preserveAspectRatio: 'none', 'xlink:href': part.url });
 }
 
 /** Copies part of an inline SVG, with its styles as attributes. */

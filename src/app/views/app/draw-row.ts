@@ -62,7 +62,7 @@ export function drawButtons({ sheet, t, actions: { scale } }: Painter, row: Row,
   if (!scale || !mayChange(row.key)) return;
   const button = (at: number, icon: LucideIcon, name: string, onPress: NonNullable<Thing['onPress']>): void => {
     const box = { x: x + at * BUTTON, y, width: BUTTON, height: BUTTON };
-    sheet.thing({ ...box, name, onPress }, () => {
+    sheet.thing({ ...box, name, onPress, isControl: true }, () => {
       sheet.shape('box', inset(box, 2), { ...CARD, strokeWidth: 1, radius: 6 });
       sheet.icon(icon, { x: box.x + 6, y: y + 6 }, 12, 'ink-soft');
     });

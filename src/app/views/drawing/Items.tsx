@@ -113,6 +113,7 @@ function Thing({ item, origin }: Placed<ThingItem>) {
     'aria-label': name,
     'aria-description': description,
     'data-part': item.part,
+    'data-control': item.isControl,
     'data-no-tooltip': item.hasTooltip === false || undefined,
     children: <Items items={item.children} origin={item} isInButton={onPress !== undefined} />,
   };

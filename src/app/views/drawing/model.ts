@@ -113,6 +113,8 @@ export interface Thing extends Rect {
   readonly hasTooltip?: boolean;
   /** For a button that toggles. */
   readonly isPressed?: boolean;
+  /** A button that shows nothing of the cluster. Figures leave it out. */
+  readonly isControl?: boolean;
 }
 
 export interface ThingItem extends Thing {

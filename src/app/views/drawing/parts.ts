@@ -205,7 +205,7 @@ export function drawSign(sheet: Sheet, icon: LucideIcon, center: Point, size: nu
 /** Draws a button with an icon or a word on it. */
 export function drawButton(sheet: Sheet, button: Thing, face: LucideIcon | string): void {
   const [x, y] = [button.x + button.width / 2, button.y + button.height / 2];
-  sheet.thing(button, () => {
+  sheet.thing({ ...button, isControl: true }, () => {
     sheet.shape('box', button, { ...CARD, fill: button.isPressed ? 'accent-soft' : 'card', radius: 7 });
     if (typeof face === 'string') sheet.text(face, { x, y: y - 8, align: 'center', ...LABEL });
     else sheet.icon(face, squareAt({ x, y }, 14), 14);

@@ -1,3 +1,6 @@
+import { withParticles } from '../../../protocol/korean/particles.ts';
+import type { Inline, LessonLanguage } from './lesson.ts';
+
 /** The values that a lesson has read from the cluster, by name. */
 export type Values = Readonly<Record<string, string | number>>;
 
@@ -14,6 +17,17 @@ export const fill = (text: string, values: Values): string =>
   text.includes('{{')
     ? text.replace(PLACEHOLDER, (whole, name: string) => (Object.hasOwn(values, name) ? String(values[name]) : whole))
     : text;
+
+/** Values are filled in after the Markdown was read, so they stay text. */
+export function fillInline(spans: Inline, values: Values, language: LessonLanguage): Inline {
+  const filled = spans.map((span) => ({ ...span, text: fill(span.text, values) }));
+  if (language !== 'ko') return filled;
+  // A particle depends on the word before it, which may be in another span.
+  return filled.map((span, index) => {
+    const before = withParticles(filled[index - 1]?.text.slice(-40) ?? '');
+    return span.code ? span : { ...span, text: withParticles(before + span.text).slice(before.length) };
+  });
+}
 
 /** A copy of JSON data with the values filled into all of its strings. */
 export function fillAll<T>(data: T, values: Values): T {

@@ -13,6 +13,7 @@ const PICTURE_MS = 60_000;
 
 const manifests = lazyModule(() => import('../../../app/export/manifests.ts'));
 const picture = lazyModule(() => import('../../../app/export/picture.ts'));
+const figure = lazyModule(() => import('../../../app/export/figure.ts'));
 const settle = lazyModule(() => import('../../../app/export/settle.ts'));
 
 async function take(what: What): Promise<boolean> {
@@ -25,9 +26,13 @@ async function take(what: What): Promise<boolean> {
         (await manifests.load()).manifestsOf(store().world.tables.objects) ||
         '# No objects have been created in this cluster yet\n',
     );
-  const [{ pictureOfStage, textOfStage }, stage] = await Promise.all([picture.load(), settle.load()]);
+  const [{ textOfStage }, { captionOfStage, figureFile }, stage] = await Promise.all([
+    picture.load(),
+    figure.load(),
+    settle.load(),
+  ]);
   // The stage shows the latest command line.
-  const capture = async () => ({ shown: textOfStage(), file: await pictureOfStage(what) });
+  const capture = async () => ({ shown: `${captionOfStage()} ${textOfStage()}`, file: await figureFile(what) });
   const [{ name }, signal] = [store().view.getState(), AbortSignal.timeout(PICTURE_MS)];
   const { shown, file } = await stage.withStage(name, signal, () => stage.withWholeDiagram(signal, capture));
   return exportFile(`kubeglass.${what}`, file, [shown]);

@@ -9,8 +9,13 @@ test('a page of its own has all that it has', () => {
 
 test('within another page there is what its author asks for', () => {
   const embed = embedIn('?embed=1&show=time,terminal');
-  expect(embed).toEqual({ time: true, timeline: false, panel: 'terminal' });
+  expect(embed).toEqual({ guide: true, time: true, timeline: false, panel: 'terminal' });
   expect(embedSettings(embed)).toMatchObject({ drawerOpen: true, drawerPanel: 'terminal', railTab: '' });
+});
+
+test('guide=0 leaves only the stage', () => {
+  expect(embedSettings(embedIn('?embed=1&guide=0'))).toMatchObject({ columnCollapsed: true });
+  expect(embedSettings(embedIn('?embed=1'))).toMatchObject({ columnCollapsed: false });
 });
 
 test('a page in a frame understands all that was picked for its HTML', () => {
@@ -22,7 +27,7 @@ test('a page in a frame understands all that was picked for its HTML', () => {
     parts: ['time', 'terminal'],
   });
   const { search, hash } = new URL(/src="([^"]*)"/.exec(snippet)![1]!.replaceAll('&amp;', '&'));
-  expect(embedIn(search)).toEqual({ time: true, timeline: false, panel: 'terminal' });
+  expect(embedIn(search)).toEqual({ guide: true, time: true, timeline: false, panel: 'terminal' });
   expect(linkOptionsIn(search)).toEqual({ language: 'ko', theme: 'dark' });
   expect(hash).toBe('#at=1:20&z=abc');
   expect(snippet).toContain('width="100%"');

@@ -150,6 +150,11 @@ class DeckPlayer implements SlidePlayer {
     return this.inTurn(() => this.goWhenReady(index, { isWalk: this.store.deck.slides.some(isPlaceholder) }));
   }
 
+  /** Shows a figure's only slide by playing up to it from an earlier time. */
+  playFrom(leftUs: number): Promise<void> {
+    return this.inTurn(() => this.goWhenReady(0, { leftUs, isAskedFor: true }));
+  }
+
   /** Shows a slide without playing a change, and without waiting for a replay of the whole recording. */
   jumpTo(index: number): Promise<void> {
     return this.inTurn(() => this.goWhenReady(index));

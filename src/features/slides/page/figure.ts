@@ -11,7 +11,7 @@ import {
   questionOf,
   withTargets,
 } from '../../lesson/page/index.ts';
-import { type Visit } from '../../lesson/logic/index.ts';
+import { type Step, type Visit } from '../../lesson/logic/index.ts';
 import { type SlideContext } from './slide-context.ts';
 
 /** One step of a lesson that a link shows by itself. It's a deck with a single slide. */
@@ -22,6 +22,8 @@ interface Figure {
   readonly link: string;
   /** Whether the step has `compare: open`. */
   readonly opensComparison: boolean;
+  /** The moment of the step before, if the figure starts by playing what has happened since. */
+  readonly playsFromUs?: number | undefined;
   /** Undefined for a saved slide. */
   readonly played?: PlayedStep | undefined;
   /** The position of the choice that the reader has submitted. */
@@ -34,8 +36,11 @@ interface PlayedStep {
   readonly questionIn: (language: Language, answer: number | undefined) => Question;
 }
 
-export function playedStep(lesson: LoadedLesson, index: number, visits: readonly Visit[]): PlayedStep {
-  const [step, { values }] = [lesson.steps[index]!, visits[index]!];
+/** Unless it `asks`, the step's question is left out, and the stage doesn't mark its choices. */
+export function playedStep(lesson: LoadedLesson, index: number, visits: readonly Visit[], asks = true): PlayedStep {
+  const [whole, { values }] = [lesson.steps[index]!, visits[index]!];
+  const { choices: _, ...statement } = whole;
+  const step: Step = asks ? whole : statement;
   const onAnswer = (choice: string): void => shownFigure.setState({ answer: Number(choice) });
   return {
     context: {
@@ -72,7 +77,7 @@ export function figureDocument(
   const t = translate('slides', language);
   const { deck } = store();
   const href = new URL(`?lang=${language}${figure.link}`, location.href).href;
-  const question = figure.played?.questionIn(language, figure.answer);
+  const question = figure.slide.choices && figure.played?.questionIn(language, figure.answer);
   const asked = blocks.findIndex(({ kind }) => kind === 'question');
   const content = question?.OnStage ? [...blocks.slice(0, asked), question] : blocks;
   const ending = compact<Block>(

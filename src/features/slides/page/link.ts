@@ -1,6 +1,9 @@
 import type { SessionFile } from '../../../protocol/index.ts';
 import { partsOf } from '../../../app/shell/links/link-name.ts';
 import { linkedStepIndex } from '../../lesson/page/index.ts';
+import { store } from '../../../app/state/index.ts';
+import { playerOf } from './deck-player.ts';
+import { figureShownBy } from './figure.ts';
 import { figureIn, reportUnknownStep } from './figure-link.ts';
 import { deckNamed, findLesson } from './present-lesson.ts';
 
@@ -8,6 +11,13 @@ import { deckNamed, findLesson } from './present-lesson.ts';
 export function slidesSession(opens: string): Promise<SessionFile | undefined> {
   const { kind, value, name } = partsOf(opens);
   return kind === 'step' ? figureIn(value) : deckNamed(name);
+}
+
+/** Shows the session that a step's link has opened. */
+export async function showFigure(): Promise<void> {
+  const { deck } = store();
+  const fromUs = figureShownBy(deck.slides)?.playsFromUs;
+  await (fromUs === undefined ? deck.show(0) : playerOf(store()).playFrom(fromUs));
 }
 
 /** The index of the slide for `#slides=ID&slide=3`. A lesson's slides are its steps, so links number them alike. */

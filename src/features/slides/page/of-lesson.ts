@@ -23,7 +23,7 @@ import { carryImages } from '../logic/images.ts';
 import { blocksOf, markdownOf } from '../logic/markdown.ts';
 import { placeholderSubject } from '../logic/placeholders.ts';
 import { clusterOf, sharedFields, slidesInFile, tidySlide } from '../logic/read.ts';
-import type { OwnBookmark } from '../../../protocol/index.ts';
+import type { OutputRecord, OwnBookmark } from '../../../protocol/index.ts';
 import { cutAt } from '../../../protocol/teaching/slide-audience.ts';
 import { FilledText, type LoadedLesson, sceneOf, textIn } from '../../lesson/page/index.ts';
 import { translate, withParticles, type Language } from '../../../app/i18n/index.ts';
@@ -44,8 +44,8 @@ export interface MakeOptions {
   readonly onProgress?: (fraction: number) => void;
   /** Reports the first slides as they get ready, with the recording so far. The last slide only comes with the result. */
   readonly onSlides?: (slides: readonly OwnBookmark[]) => void;
-  /** Reports the steps that were played. */
-  readonly onVisits?: (visits: readonly Visit[]) => void;
+  /** Reports the steps that were played, and the terminal's output. */
+  readonly onVisits?: (visits: readonly Visit[], output: readonly OutputRecord[]) => void;
 }
 
 export interface MadeSlides {
@@ -185,7 +185,7 @@ async function play(
       if (from === 0 && reached < to) onSlides?.(slidesBefore(recorder.nowUs - TAIL_US));
       if (reached === count || !(await finishStep(recorder, playthrough, lesson))) break;
     }
-    onVisits?.(playthrough.visits);
+    onVisits?.(playthrough.visits, recorder.store.transcript.getState().records);
     await recorder.advance(TAIL_US);
     await recorder.handOver();
     return slidesBefore(Infinity);

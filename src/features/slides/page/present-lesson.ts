@@ -5,6 +5,7 @@ import { startAndWait } from './deck-clusters.ts';
 import { translate } from '../../../app/i18n/index.ts';
 import { withClusters, withSharedClusters } from '../../../app/state/activities/slide-clusters.ts';
 import { navigate, store, type Notice } from '../../../app/state/index.ts';
+import { tidySlide } from '../logic/read.ts';
 import { isPlaceholder } from '../logic/placeholders.ts';
 import { insertSlides, MAX_SLIDES } from './edit.ts';
 import { playedStep, shownFigure } from './figure.ts';
@@ -142,12 +143,27 @@ export async function playUntil(
 /** The session that shows one step by itself. `link` opens the whole lesson. Tells the user about a failure. */
 export async function figureOf(lesson: LoadedLesson, index: number, link: string): Promise<SessionFile | undefined> {
   const { made, visits } = await playUntil(lesson, index);
-  if (!made) return undefined;
+  return made && figureSession(lesson, index, link, made, visits);
+}
+
+/** The session for a step whose slide has been `made`. It becomes the figure that is shown. */
+export function figureSession(
+  lesson: LoadedLesson,
+  index: number,
+  link: string,
+  made: OwnBookmark,
+  visits: readonly Visit[],
+): SessionFile {
   // No other slide is there to reveal a prediction, so it becomes a question.
   const { notes: _, predict: _predict, reveal: _reveal, cluster, panel, ...rest } = made;
   // An embed's author chooses its panels.
   const hasPanel = isDeck(lesson) || store().options.embedded || keepsPanel(lesson, index);
-  const slide = { ...rest, ...(panel && hasPanel && { panel }) };
+  const { atUs, name, message, show, view, subject } = rest;
+  // Without the guide, there is nowhere to ask a question or to run a command.
+  const isBare = store().options.embedded === true && store().settings.getState().columnCollapsed;
+  const slide = isBare
+    ? tidySlide({ atUs, name, message, show, view, subject })
+    : { ...rest, ...(panel && hasPanel && { panel }) };
   const playheadUs = slide.atUs + FIGURE_TAIL_US;
   shownFigure.setState(
     {
@@ -155,7 +171,8 @@ export async function figureOf(lesson: LoadedLesson, index: number, link: string
       title: lessonSource(lesson).title,
       link,
       opensComparison: lesson.steps[index]!.compare === 'open',
-      played: visits[index] && playedStep(lesson, index, visits),
+      playsFromUs: isBare ? (visits.slice(0, index).findLast(({ us }) => us < atUs)?.us ?? atUs) : undefined,
+      played: visits[index] && playedStep(lesson, index, visits, !isBare),
     },
     true,
   );

@@ -14,6 +14,7 @@ import { stayInCluster } from '../../../../app/state/activities/activity-switch.
 import { store } from '../../../../app/state/index.ts';
 import { countFinished, entryAfter, milestoneOf, type Milestone } from '../course/chapters.ts';
 import { HOUR, type HourLesson } from '../course/paths.ts';
+import { ArticlesLink } from '../map/ArticlesLink.tsx';
 import { partTitle } from '../map/useCourse.ts';
 import { activePlayer } from '../player/active-player.ts';
 import type { Player } from '../player/player.ts';
@@ -54,6 +55,7 @@ export function endingOf(player: Player, summary: GuideStep, exits: Exits, langu
     ...paragraphs(exercise?.text),
     { kind: 'actions', actions: [exercise ? next : { label: t('stay'), run: () => stayInCluster(store()) }] },
     { kind: 'figure', content: <Slot name="reviewOffer" /> },
+    { kind: 'figure', content: <ArticlesLink /> },
   ];
   if (milestone) {
     const back = {

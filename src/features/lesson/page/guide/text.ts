@@ -1,10 +1,10 @@
 import { plainText, type Inline, type StepText, type TextBlock } from '../../logic/lesson.ts';
 import type { Failure } from '../../logic/playthrough.ts';
-import { fill, type Values } from '../../logic/values.ts';
+import { fill, fillInline, type Values } from '../../logic/values.ts';
 import type { Images } from '../../logic/format/images.ts';
 import { imageBlock } from './image-block.ts';
 import { textIn, type LoadedLesson } from '../course/load.ts';
-import { withParticles, type Language } from '../../../../app/i18n/index.ts';
+import type { Language } from '../../../../app/i18n/index.ts';
 import type { Block } from '../../../../app/guide/document/model.ts';
 
 /** A step's text in one language, with the values of a run filled in. */
@@ -12,26 +12,18 @@ export class FilledText {
   readonly step: StepText;
   private readonly values: Values;
   private readonly images: Images;
-  private readonly isKorean: boolean;
+  private readonly language: Language;
 
   constructor(lesson: LoadedLesson, index: number, language: Language, values: Values = {}) {
     const text = textIn(lesson, language);
     this.step = text.steps[index]!;
     this.values = values;
     this.images = text.images;
-    this.isKorean = text.language === 'ko';
+    this.language = text.language;
   }
 
-  /** Values are filled in after the Markdown was read, so they stay text. */
   inline(spans: Inline): Inline {
-    const filled = spans.map((span) => ({ ...span, text: fill(span.text, this.values) }));
-    if (!this.isKorean) return filled;
-    // A particle depends on the word before it, which may be in another span.
-    return filled.map((span, index) => {
-      const word = filled[index - 1]?.text.slice(-40) ?? '';
-      const before = withParticles(word);
-      return span.code ? span : { ...span, text: withParticles(before + span.text).slice(before.length) };
-    });
+    return fillInline(spans, this.values, this.language);
   }
 
   plain(spans: Inline): string {

@@ -9,6 +9,7 @@ import { prefetchLesson } from '../course/load.ts';
 import { ExamList } from '../exams/ExamList.tsx';
 import { OpenLesson } from '../guide/view.tsx';
 import { activePlayer } from '../player/active-player.ts';
+import { ArticlesLink } from './ArticlesLink.tsx';
 import { ChapterPicture } from './ChapterPicture.tsx';
 import { CourseLinks } from './CourseLinks.tsx';
 import { HourPicture } from './HourPicture.tsx';
@@ -79,6 +80,7 @@ function Hour({ course }: { readonly course: Course }) {
             {tLesson('course.tour')}
           </button>
         )}
+        <ArticlesLink />
         <Slot name="reviewOffer" />
       </div>
       <div>

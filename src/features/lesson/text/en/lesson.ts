@@ -120,6 +120,7 @@ export const lesson = {
     minutes_one: '{{count}} min',
     minutes_other: '{{count}} min',
     completed: 'Completed',
+    articles: 'Read the lessons as articles',
     glossary: 'Glossary',
     open: 'Open a lesson',
     write: 'Write a lesson',

@@ -122,6 +122,7 @@ export const lesson: Translation<typeof english> = {
     minutes_one: '{{count}}분',
     minutes_other: '{{count}}분',
     completed: '완료',
+    articles: '레슨을 글로 읽기',
     glossary: '용어집',
     open: '레슨 열기',
     write: '레슨 작성',

@@ -1,5 +1,6 @@
 import { translate } from '../../../../app/i18n/index.ts';
 import { navigate, pageState, SCRIPTED, setPage, store, toView, viewUs } from '../../../../app/state/index.ts';
+import { isCutOff } from '../../../../app/export/figure.ts';
 import { stageElement } from '../../../../app/export/picture.ts';
 import { settleStage } from '../../../../app/export/settle.ts';
 import { svgOf } from '../../../../app/export/svg/svg-of.ts';
@@ -36,13 +37,6 @@ export async function takePictures(signal: AbortSignal, onSlide: (index: number)
     root.style.removeProperty('--picture-height');
     await restore();
   }
-}
-
-function isCutOff(): boolean {
-  const drawn = stageElement().querySelector('.drawn-view__scroll');
-  if (drawn) return drawn.scrollHeight > drawn.clientHeight || drawn.querySelector('.fitted__more') !== null;
-  // The graph has a toolbar while it scrolls.
-  return stageElement().querySelector('.stage__toolbar') !== null;
 }
 
 /** Shows a slide at its own moment, even if it plays from there. */

@@ -1,0 +1,106 @@
+// A lesson's steps as an article. Hints and solutions are never shown.
+import { stripVTControlCharacters } from 'node:util';
+import { isGoal } from '../../src/features/lesson/logic/goal.ts';
+import type { Lesson, LessonText, Step, TextBlock } from '../../src/features/lesson/logic/lesson.ts';
+import { fill, type Values } from '../../src/features/lesson/logic/values.ts';
+import { appPath } from './addresses.ts';
+import type { CourseLesson } from './course.ts';
+import { figureHtml } from './figure.ts';
+import { blockHtml, codeHtml, fold, inlineHtml, link, type TextContext } from './html.ts';
+import { stillsName, type Recording } from './recording.ts';
+import { texts } from './texts.ts';
+
+type PlayedStep = Recording['steps'][number];
+
+const MAX_OUTPUT_LINES = 14;
+
+/** What stands for each `{{value}}` without a run: `<pod-name>` for the name of a pod, otherwise the value's own name. */
+export function placeholdersOf({ steps }: Lesson): Values {
+  const queries = steps.flatMap(({ values = {} }) => Object.entries(values));
+  return Object.fromEntries(
+    queries.map(([name, { get, decision, jsonpath, cel, param, time }]) => {
+      const subject = get === undefined ? decision && name : singular(get.split('/')[0]!);
+      const isName = subject !== undefined && [jsonpath, cel, param, time].every((field) => field === undefined);
+      const words = isName ? `${subject}-name` : name;
+      return [name, `<${words.replace(/(?<=[a-z])[A-Z]/g, '-$&').toLowerCase()}>`];
+    }),
+  );
+}
+
+const singular = (resource: string): string => resource.replace(/ies$/, 'y').replace(/(?<=ss)es$|(?<!s)s$/, '');
+
+/** What a block's commands printed in the recorded run. Long output keeps its start and its end. */
+function outputHtml(block: TextBlock, step: PlayedStep | undefined): string {
+  if (!step || block.kind !== 'code' || block.button !== 'run') return '';
+  const typed = fill(block.text, step.values).trim();
+  const own = step.commands.filter(({ line }) => `\n${typed}\n`.includes(`\n${line}\n`));
+  const lines = stripVTControlCharacters(own.map(({ output }) => output).join(''))
+    .trimEnd()
+    .split(/\r?\n/);
+  const half = MAX_OUTPUT_LINES / 2;
+  const shown = lines.length > MAX_OUTPUT_LINES + 1 ? [...lines.slice(0, half), '…', ...lines.slice(-half)] : lines;
+  return shown.join('') === '' ? '' : codeHtml(shown.join('\n'), 'output');
+}
+
+/** The choices, and under them the answer and every choice's reason, folded. */
+function questionHtml(lesson: Lesson, text: LessonText, index: number, context: TextContext): string {
+  const t = texts[context.language];
+  const choices = text.steps[index]!.choices.map(({ text: label, why = [] }, at) => ({
+    letter: String.fromCharCode(65 + at),
+    label: inlineHtml(label, context),
+    why: inlineHtml(why, context),
+    isCorrect: lesson.steps[index]!.choices![at]!.correct === true,
+  }));
+  if (choices.length === 0) return '';
+  const right = choices.filter(({ isCorrect }) => isCorrect);
+  const reasons = [
+    ...right.map(({ letter, label, why }) => `<p><strong>${letter}. ${label}</strong><br>${why}</p>`),
+    ...choices
+      .filter(({ isCorrect, why }) => !isCorrect && why !== '')
+      .map(({ letter, why }) => `<p class="soft">${right.length > 0 ? t.whyNot(letter) : `${letter}.`} ${why}</p>`),
+  ];
+  const list = `<ol type="A">${choices.map(({ label }) => `<li>${label}</li>`).join('')}</ol>`;
+  return `<div class="question">${list}\n${fold(t.showAnswer, reasons.join(''), 'answer')}</div>`;
+}
+
+/** The steps as HTML. A challenge shows only its ticket, because the later steps explain the cause. */
+export function articleBody(entry: CourseLesson, text: LessonText, root: string, recording?: Recording): string {
+  const { lesson, article } = entry;
+  const { language } = text;
+  const t = texts[language];
+  const count = lesson.isChallenge ? 1 : text.steps.length;
+  // Earlier goals are part of the explanation, and the article words them that way.
+  const goal = lesson.steps.findLastIndex((_, index) => isGoal(lesson, index));
+  const urlOf = (step: string): string => root + appPath(language, lesson.id, step);
+  const contextOf = (played?: PlayedStep): TextContext => ({
+    root,
+    language,
+    values: played?.values ?? placeholdersOf(lesson),
+  });
+  function figureOf({ id }: Step): string {
+    const [caption, stills] = [article?.figures[id]?.[language], recording?.stills[stillsName(id, language)]];
+    const context = contextOf(recording?.steps.find((step) => step.id === id));
+    return caption === undefined ? '' : figureHtml({ id, url: urlOf(id), caption, stills }, context);
+  }
+  function from(index: number): string {
+    if (index === count) return '';
+    const [{ id }, { title, blocks }, played] = [lesson.steps[index]!, text.steps[index]!, recording?.steps[index]];
+    const context = contextOf(played);
+    const parts = [
+      title.length > 0 ? `<h2 id="${id}">${inlineHtml(title, context)}</h2>` : '',
+      ...blocks.map((block) => blockHtml(block, context, text.images) + outputHtml(block, played)),
+    ];
+    if (lesson.isChallenge) return parts.join('\n');
+    const rest = from(index + 1);
+    const figures = lesson.steps.filter((step) => (article?.figures[step.id]?.after ?? step.id) === id).map(figureOf);
+    if (index !== goal) return [...parts, ...figures, questionHtml(lesson, text, index, context), rest].join('\n');
+    return [
+      '<section class="goal">',
+      ...parts,
+      `<p>${link(urlOf(id), t.tryGoal, { class: 'button' })}</p></section>`,
+      ...figures,
+      rest.trim() && fold(index === count - 2 ? t.showSummary : t.readOn, rest, 'rest'),
+    ].join('\n');
+  }
+  return from(0);
+}

@@ -1,0 +1,43 @@
+import type { LessonLanguage } from '../../src/features/lesson/logic/lesson.ts';
+import { HOUR } from '../../src/features/lesson/page/course/paths.ts';
+import { pathOf, rootFrom } from './addresses.ts';
+import { textIn, type CourseLesson } from './course.ts';
+import { escapeHtml, link, tag } from './html.ts';
+import { texts } from './texts.ts';
+
+/** The first hour, or else the lesson's chapter. */
+export const partOf = ({ lesson, chapter }: CourseLesson): string =>
+  (HOUR as readonly string[]).includes(lesson.id) ? 'hour' : chapter;
+
+/** The tour, the first hour, the topics by chapter, and the challenges. */
+export function inReadingOrder(course: readonly CourseLesson[]): CourseLesson[] {
+  const rankOf = (entry: CourseLesson): number => {
+    if (partOf(entry) === 'hour') return (HOUR as readonly string[]).indexOf(entry.lesson.id);
+    return entry.chapter === 'tour' ? -1 : HOUR.length + Number(entry.lesson.isChallenge);
+  };
+  return course.toSorted((a, b) => rankOf(a) - rankOf(b));
+}
+
+/** The index of articles, as HTML. `coverOf` gives the name of a picture in a page's folder, if it has one. */
+export function frontPageBody(
+  course: readonly CourseLesson[],
+  language: LessonLanguage,
+  coverOf: (path: string) => string | undefined,
+): string {
+  const t = texts[language];
+  const root = rootFrom(pathOf(language));
+  function card(entry: CourseLesson): string {
+    const text = textIn(entry, language);
+    const path = pathOf(text.language, entry.lesson.id);
+    const cover = entry.lesson.isChallenge ? undefined : coverOf(path);
+    const picture = cover === undefined ? '' : tag('img', { src: root + path + cover, alt: '', loading: 'lazy' });
+    return `<li>${picture}<h3>${link(root + path, text.title)}</h3><p>${escapeHtml(text.summary)}</p></li>`;
+  }
+  const sections = [...new Set(course.map(partOf))].map((part) => {
+    const cards = course.filter((entry) => partOf(entry) === part).map(card);
+    const about = t.about[part] === undefined ? '' : `<p class="soft">${t.about[part]}</p>`;
+    const heading = `<h2 id="${part}">${escapeHtml(t.chapters[part] ?? part)}</h2>`;
+    return `<section class="part part--${part}">${heading}${about}<ol class="cards">\n${cards.join('\n')}\n</ol></section>`;
+  });
+  return [`<header><h1>${t.courseTitle}</h1><p class="lead">${t.courseSummary}</p></header>`, ...sections].join('\n');
+}

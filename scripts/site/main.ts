@@ -1,0 +1,81 @@
+// npm run build:site [-- ID…]: builds dist/, then gives its articles their stills and the names and numbers of a run.
+import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { availableParallelism } from 'node:os';
+import { dirname, join } from 'node:path';
+import { serveFolder } from '../../src/hosts/node/static-server.ts';
+import { launchBrowser } from '../../tests/browser/shared-browser.ts';
+import { dist, ensureBuilt, filesUnder, hashFiles } from '../fresh-build.mjs';
+import { pathOf, PREVIEW } from '../lesson-pages/addresses.ts';
+import { readCourse, type CourseLesson } from '../lesson-pages/course.ts';
+import { lessonPageFiles } from '../lesson-pages/pages.ts';
+import { pictureName, type Pictures } from '../lesson-pages/pictures.ts';
+import type { Recording } from '../lesson-pages/recording.ts';
+import { parseSiteUrl } from '../lesson-pages/site-url.ts';
+import { root } from '../setup.mjs';
+import { record } from './record.ts';
+
+const CACHE = join(root, 'node_modules', '.cache', 'kubeglass', 'site');
+const MAX_PAGES = 4;
+
+const codeFiles = ['src', 'scripts/site/record.ts', 'package-lock.json'].flatMap((path) => filesUnder(root, path));
+const codeHash = hashFiles(root, codeFiles);
+
+/** A recording depends on the app, the lesson and the choice of figures, but not on the article's words. */
+function cacheFileOf({ lesson, article, file }: CourseLesson): string {
+  const figures = Object.entries(article?.figures ?? {}).map(([step, { height }]) => `${step} ${height}`);
+  return join(CACHE, `${lesson.id}-${hashFiles('', [file], codeHash + figures.join()).slice(0, 16)}.json`);
+}
+
+function write(path: string, content: string | Uint8Array): void {
+  mkdirSync(dirname(path), { recursive: true });
+  writeFileSync(path, content);
+}
+
+/** Records lessons into the cache, a few at a time. */
+async function recordAll(entries: readonly CourseLesson[]): Promise<void> {
+  const browser = await launchBrowser();
+  const server = await serveFolder(dist, { basePath: '/' });
+  const waiting = [...entries];
+  async function work(): Promise<void> {
+    for (let entry = waiting.shift(); entry; entry = waiting.shift()) {
+      const { id } = entry.lesson;
+      console.log(`site: playing ${id} (${entries.length - waiting.length} of ${entries.length})`);
+      const recording = await record(browser, `http://127.0.0.1:${server.port}/`, entry).catch((error: Error) => {
+        throw new Error(`${id}: ${error.message}`);
+      });
+      write(cacheFileOf(entry), JSON.stringify(recording));
+    }
+  }
+  const workers = Array.from({ length: Math.min(MAX_PAGES, availableParallelism()) }, work);
+  await Promise.all(workers).finally(() => Promise.all([browser.close(), server.close()]));
+}
+
+/** The link previews that the build has drawn. */
+function builtPreviews(course: readonly CourseLesson[]): Pictures {
+  const previews = course.flatMap(({ lesson: { id }, texts }) =>
+    texts.map(({ language }) => [pictureName(id, language), join(dist, pathOf(language, id), PREVIEW)] as const),
+  );
+  return new Map(previews.filter(([, path]) => existsSync(path)).map(([name, path]) => [name, readFileSync(path)]));
+}
+
+async function main(ids: readonly string[]): Promise<void> {
+  const course = readCourse(join(root, 'lessons'));
+  const articles = course.filter(({ lesson }) => !lesson.isChallenge);
+  const unknown = ids.find((id) => !articles.some(({ lesson }) => lesson.id === id));
+  if (unknown) throw new Error(`there is no article "${unknown}". Usage: npm run build:site [-- ID…]`);
+  ensureBuilt();
+  const isCached = (entry: CourseLesson): boolean => existsSync(cacheFileOf(entry));
+  const missing = articles.filter((entry) => !isCached(entry) && (ids.length === 0 || ids.includes(entry.lesson.id)));
+  if (missing.length > 0) await recordAll(missing);
+  const read = (entry: CourseLesson): Recording => JSON.parse(readFileSync(cacheFileOf(entry), 'utf8')) as Recording;
+  const recordings = new Map(articles.filter(isCached).map((entry) => [entry.lesson.id, read(entry)]));
+  const siteUrl = parseSiteUrl(process.env['KUBEGLASS_SITE_URL']);
+  for (const [path, content] of lessonPageFiles(course, siteUrl, builtPreviews(course), recordings))
+    write(join(dist, path), content);
+  console.log(`site: ${recordings.size} of ${articles.length} articles in dist/ have their stills`);
+}
+
+await main(process.argv.slice(2)).catch((error: Error) => {
+  console.error(`site: ${error.message}`);
+  process.exitCode = 1;
+});
