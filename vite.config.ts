@@ -161,7 +161,7 @@ const scripts: Plugin = {
   apply: 'build',
   async closeBundle() {
     await drawFirstPicture();
-    // The static lesson pages are for search engines and link previews, so the app doesn't keep them for offline use.
+    // The articles are large, and the package has none, so the app doesn't keep them for offline use.
     const appFiles = builtFiles(dist).filter(({ url }) => !isLessonPageFile(url));
     const define = { BUILT_FILES: JSON.stringify(appFiles) };
     await build(plainScript('src/offline/service-worker.ts', 'service-worker.js', { define }));

@@ -35,7 +35,14 @@ jobs:
       - run: npm ci
       - id: pages
         uses: actions/configure-pages@v6
-      - run: npm run build
+      # The articles' Korean figures are laid out with this font.
+      - run: sudo apt-get update && sudo apt-get install -y fonts-noto-cjk
+      - uses: actions/cache@v5
+        with:
+          path: node_modules/.cache/kubeglass/site
+          key: site-${{ hashFiles('src/**', 'scripts/site/**', 'package-lock.json') }}-${{ hashFiles('lessons/**', 'articles/**') }}
+          restore-keys: site-${{ hashFiles('src/**', 'scripts/site/**', 'package-lock.json') }}-
+      - run: npm run build:site
         env:
           KUBEGLASS_SITE_URL: ${{ vars.KUBEGLASS_SITE_URL || steps.pages.outputs.base_url }}
       - uses: actions/upload-pages-artifact@v5

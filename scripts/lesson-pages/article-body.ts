@@ -93,7 +93,10 @@ export function articleBody(entry: CourseLesson, text: LessonText, root: string,
     if (lesson.isChallenge) return parts.join('\n');
     const rest = from(index + 1);
     const figures = lesson.steps.filter((step) => (article?.figures[step.id]?.after ?? step.id) === id).map(figureOf);
-    if (index !== goal) return [...parts, ...figures, questionHtml(lesson, text, index, context), rest].join('\n');
+    const question = questionHtml(lesson, text, index, context);
+    // The paragraph that asks stays next to its choices.
+    const asking = question && blocks.at(-1)?.kind === 'paragraph' ? parts.pop() : '';
+    if (index !== goal) return [...parts, ...figures, asking, question, rest].join('\n');
     return [
       '<section class="goal">',
       ...parts,

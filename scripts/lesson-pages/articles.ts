@@ -18,7 +18,7 @@ const figure = translated.extend({
 const article = z.strictObject({
   /** The opening paragraph, as Markdown. */
   lead: translated,
-  /** By the ID of the step whose start is pictured. The first also stands for the lesson in the index. */
+  /** By the ID of the step whose start is pictured. The first also stands for the lesson in the index and previews. */
   figures: z.record(z.string(), figure).refine((all) => Object.keys(all).length <= 4, 'must be at most four'),
   /** Passages of the lesson's file that only make sense while playing, each with what the article says instead. */
   reworded: z.strictObject({ en: replacements, ko: replacements }).optional(),

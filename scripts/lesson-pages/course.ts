@@ -2,7 +2,13 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { withImagesBeside } from '../../src/features/lesson/command/image-folder.ts';
 import { problemMessage, type Parsed } from '../../src/features/lesson/logic/format/problems.ts';
-import type { Lesson, LessonLanguage, LessonText } from '../../src/features/lesson/logic/lesson.ts';
+import { inlineOf } from '../../src/features/lesson/logic/format/markdown.ts';
+import {
+  plainText,
+  type Lesson,
+  type LessonLanguage,
+  type LessonText,
+} from '../../src/features/lesson/logic/lesson.ts';
 import { readLesson } from '../../src/features/lesson/logic/read.ts';
 import { readTranslation } from '../../src/features/lesson/logic/translate.ts';
 import { readArticles, reword, type Article } from './articles.ts';
@@ -19,6 +25,11 @@ export interface CourseLesson {
 
 export const textIn = ({ texts }: CourseLesson, language: LessonLanguage): LessonText =>
   texts.find((text) => text.language === language) ?? texts[0]!;
+
+/** The bold answer that an article opens with, or else the lesson's summary. */
+export function descriptionOf({ article }: CourseLesson, { language, summary }: LessonText): string {
+  return plainText(inlineOf(article?.lead[language] ?? '').filter(({ bold }) => bold)) || summary;
+}
 
 /**
  * Reads `FOLDER/CHAPTER/NN-ID.md` and its translations, in course order, and the folder `articles` beside it. Throws with

@@ -1,7 +1,7 @@
 import type { LessonLanguage } from '../../src/features/lesson/logic/lesson.ts';
 import { HOUR } from '../../src/features/lesson/page/course/paths.ts';
 import { pathOf, rootFrom } from './addresses.ts';
-import { textIn, type CourseLesson } from './course.ts';
+import { descriptionOf, textIn, type CourseLesson } from './course.ts';
 import { escapeHtml, link, tag } from './html.ts';
 import { texts } from './texts.ts';
 
@@ -31,13 +31,21 @@ export function frontPageBody(
     const path = pathOf(text.language, entry.lesson.id);
     const cover = entry.lesson.isChallenge ? undefined : coverOf(path);
     const picture = cover === undefined ? '' : tag('img', { src: root + path + cover, alt: '', loading: 'lazy' });
-    return `<li>${picture}<h3>${link(root + path, text.title)}</h3><p>${escapeHtml(text.summary)}</p></li>`;
+    return `<li>${picture}<h3>${link(root + path, text.title)}</h3><p>${escapeHtml(descriptionOf(entry, text))}</p></li>`;
   }
-  const sections = [...new Set(course.map(partOf))].map((part) => {
-    const cards = course.filter((entry) => partOf(entry) === part).map(card);
-    const about = t.about[part] === undefined ? '' : `<p class="soft">${t.about[part]}</p>`;
-    const heading = `<h2 id="${part}">${escapeHtml(t.chapters[part] ?? part)}</h2>`;
-    return `<section class="part part--${part}">${heading}${about}<ol class="cards">\n${cards.join('\n')}\n</ol></section>`;
-  });
-  return [`<header><h1>${t.courseTitle}</h1><p class="lead">${t.courseSummary}</p></header>`, ...sections].join('\n');
+  const cardsOf = (part: string): string =>
+    `<ol class="cards">${course
+      .filter((entry) => partOf(entry) === part)
+      .map(card)
+      .join('\n')}</ol>`;
+  const heading = (part: string, className = ''): string =>
+    `<h2 id="${part}" class="${className}">${escapeHtml(t.chapters[part] ?? part)}</h2>`;
+  const parts = [...new Set(course.map(partOf))];
+  const tour = parts.includes('tour') ? heading('tour', 'unseen') + cardsOf('tour') : '';
+  return [
+    `<header><div><h1>${t.courseTitle}</h1><p class="lead">${t.courseSummary}</p></div>${tour}</header>`,
+    ...parts
+      .filter((part) => part !== 'tour')
+      .map((part) => `${heading(part)}${t.about[part] ? `<p class="soft">${t.about[part]}</p>` : ''}${cardsOf(part)}`),
+  ].join('\n');
 }

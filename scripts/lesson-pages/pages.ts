@@ -2,7 +2,7 @@ import type { LessonLanguage, LessonText } from '../../src/features/lesson/logic
 import { placeholdersIn } from '../../src/features/lesson/logic/values.ts';
 import { appPath, pathOf, PREVIEW, previewTags, rootFrom } from './addresses.ts';
 import { articleBody, placeholdersOf } from './article-body.ts';
-import { textIn, type CourseLesson } from './course.ts';
+import { descriptionOf, textIn, type CourseLesson } from './course.ts';
 import { coverFile } from './figure.ts';
 import { frontPageBody, inReadingOrder, partOf } from './front-page.ts';
 import { escapeHtml, link, markdownHtml, tag } from './html.ts';
@@ -97,7 +97,16 @@ function lessonPage(
   ].join('\n');
   const still = recording?.stills[stillsName(Object.keys(article?.figures ?? {})[0] ?? '', language)]?.wide;
   const languages = entry.texts.map((one) => one.language);
-  return { id, language, languages, title, description: summary, picture, cover: still && coverFile(still), body };
+  return {
+    id,
+    language,
+    languages,
+    title,
+    description: descriptionOf(entry, text),
+    picture,
+    cover: still && coverFile(still),
+    body,
+  };
 }
 
 function renderHead(

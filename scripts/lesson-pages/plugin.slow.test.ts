@@ -30,11 +30,12 @@ ${step(`values:
   hostNode: {get: pods, jsonpath: '{.items[0].spec.nodeName}'}
 check: [{get: pods, count: 0, otherwise: SECRET otherwise}]
 hints: [SECRET hint]
+solved: SECRET solved
 solution: kubectl delete pod SECRET`)}
 
 ## What happened?
 
-${step('choices: [{text: SECRET right, correct: true, why: SECRET why}, {text: SECRET wrong, why: SECRET why}]')}
+${step('choices: [{text: It stayed, why: Deleting is final.}, {text: It went, correct: true, why: You deleted it.}]')}
 `;
 const translation = `---
 kubeglass: 1
@@ -45,13 +46,13 @@ summary: 파드를 삭제합니다.
 ---
 ## \`{{victim}}\` 삭제
 
-{{hostNode}}에서 실행 중입니다.
+{{hostNode}}이(가) 실행합니다.
 
-${step('check: [SECRET]\nhints: [SECRET]')}
+${step('check: [SECRET]\nhints: [SECRET]\nsolved: SECRET')}
 
 ## 어떻게 되었나요?
 
-${step('choices: [{text: SECRET 1, why: SECRET}, {text: SECRET 2, why: SECRET}]')}
+${step('choices: [{text: 남음, why: 이유}, {text: 사라짐, why: 이유}]')}
 `;
 const challenge = `---
 kubeglass: 1
@@ -106,8 +107,10 @@ test('writes a page for each language of a lesson, and an index for each languag
     'ko/lessons/index.html',
     'ko/lessons/pods/index.html',
     'lessons/index.html',
+    'lessons/live.js',
     'lessons/pods/index.html',
     'lessons/repair/index.html',
+    'lessons/theme.css',
   ]);
   expect(files.filter((path) => !isLessonPageFile(path))).toEqual(['index.html']);
   const index = open('ko/lessons/');
@@ -122,8 +125,10 @@ test('a page has the escaped text, placeholders for values, and links into the a
   expect(meta(english, 'og:title')).toBe('Pods & "<b>nodes</b>"');
   expect(english.querySelector('h2')!.textContent).toBe('Delete <pod-name>');
   expect(english.body.textContent).toContain('It runs on <host-node>. <script>alert(1)</script>');
-  expect(english.querySelector('script, b')).toBeNull();
-  expect(urls(english, 'main a').slice(0, 2)).toEqual([`${SITE}#lesson=pods`, `${SITE}#lesson=repair`]);
+  expect(english.querySelector('body script, b')).toBeNull();
+  expect(urls(english, '.goal a, a.start')).toEqual(
+    ['lesson=repair', 'step=step-1&lesson=pods', 'lesson=pods'].map((hash) => `${SITE}?lang=en#${hash}`),
+  );
   expect([korean.documentElement.lang, meta(korean, 'description')]).toEqual(['ko', '파드를 삭제합니다.']);
   expect(urls(korean, 'a.start')[0]).toBe(`${SITE}?lang=ko#lesson=pods`);
   expect(urls(korean, 'link[hreflang=en], link[hreflang=ko]')).toEqual([
@@ -132,10 +137,59 @@ test('a page has the escaped text, placeholders for values, and links into the a
   ]);
 });
 
-test("no page has choices, hints, solutions or a challenge's cause", async () => {
+test("no page has hints, solutions or a challenge's cause", async () => {
   const { files, read } = await buildSite();
   expect(read('lessons/repair/index.html')).toContain('<blockquote>Customers get errors.</blockquote>');
   expect(files.filter((path) => read(path).includes('SECRET'))).toEqual([]);
+});
+
+test('what follows the goal is folded, and so are the answer and the reasons of a question', async () => {
+  const rest = (await buildSite()).open('lessons/pods/').querySelector('.goal + details:not([open])')!;
+  const textsOf = (selector: string) => [...rest.querySelectorAll(selector)].map(({ textContent }) => textContent);
+  expect(textsOf('.question li')).toEqual(['It stayed', 'It went']);
+  expect(textsOf('details.answer:not([open]) p')).toEqual(['B. It wentYou deleted it.', 'Not A: Deleting is final.']);
+});
+
+const article = `pods:
+  lead: {en: '**Pods can be deleted.** Here is how.', ko: '**삭제할 수 있습니다.**'}
+  figures: {step-1: {en: 'On {{hostNode}}', ko: 그림}}
+  reworded: {en: {See: Then read}}`;
+
+test('an article has its lead and its own wording, and without a recording a figure is a button', async () => {
+  const page = (await buildSite('', { 'articles/a.yaml': article })).open('lessons/pods/');
+  expect(meta(page, 'description')).toBe('Pods can be deleted.');
+  expect(page.body.textContent).toContain('Then read the repair');
+  expect(page.querySelector('figure')!.textContent).toBe('On <host-node>Show this figure');
+  expect(urls(page, 'figure a')).toEqual([`${SITE}?lang=en#step=step-1&lesson=pods`]);
+  await expect(buildSite('', { 'articles/a.yaml': article.replace('figures', 'figure') })).rejects.toThrow(
+    /a\.yaml.*pods\.figures/s,
+  );
+});
+
+test('a recording gives an article its names, its output and its stills', () => {
+  const course = readCourse(join(import.meta.dirname, '../../lessons')).filter(
+    ({ lesson }) => lesson.id === 'pod-dies',
+  );
+  const values = { pod: 'shop-abc11' };
+  const commands = [
+    { atUs: 0, line: 'kubectl delete pod shop-abc11', output: '\u001b[1m<deleted>\u001b[0m\n' },
+    { atUs: 0, line: 'kubectl label SECRET', output: 'SECRET' },
+  ];
+  const svg = '<svg><defs><clipPath id="d0"/></defs><g clip-path="url(#d0)"/></svg>';
+  const still = { svg, caption: '', steps: ['2. A <pod> starts'], text: ['node-1'], isWhole: true, stageHeight: 400 };
+  const steps = course[0]!.lesson.steps.map(({ id }) => ({ id, values, commands }));
+  const recording = { steps, stills: { 'replaced.ko': { wide: still, narrow: still } } };
+  const files = lessonPageFiles(course, undefined, new Map(), new Map([['pod-dies', recording]]));
+  const page = new JSDOM(String(files.get('ko/lessons/pod-dies/index.html'))).window.document;
+  expect(page.body.textContent).toContain('shop-abc11을 삭제');
+  expect([...page.querySelectorAll('.output')].map(({ textContent }) => textContent)).toEqual(['<deleted>']);
+  expect([...page.querySelectorAll('.still')].map((one) => one.innerHTML.match(/replaced-\w+-0/g))).toEqual([
+    ['replaced-wide-0', 'replaced-wide-0'],
+    ['replaced-narrow-0', 'replaced-narrow-0'],
+  ]);
+  expect(page.querySelector('.key')!.innerHTML).toBe('<li value="2">A &lt;pod&gt; starts</li>');
+  expect(page.querySelector('figure .unseen')!.textContent).toBe('node-1');
+  expect(files.get('ko/lessons/index.html')).toContain('ko/lessons/pod-dies/cover.svg');
 });
 
 test('without a site address, there is no absolute URL and no preview image', async () => {

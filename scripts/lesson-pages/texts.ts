@@ -7,7 +7,7 @@ const en = {
   languageName: 'English',
   locale: 'en_US',
   courseTitle: 'How Kubernetes works',
-  courseSummary: 'Short articles, illustrated by a simulated cluster. Select any figure to see it run in your browser.',
+  courseSummary: 'Short articles, illustrated by a simulated cluster. Their figures can also run in your browser.',
   allArticles: 'All articles',
   simulator: 'Simulator',
   startLesson: 'Do it yourself in the lesson',
@@ -43,7 +43,8 @@ const ko: typeof en = {
   languageName: '한국어',
   locale: 'ko_KR',
   courseTitle: '쿠버네티스의 동작 원리',
-  courseSummary: '시뮬레이션 클러스터의 그림으로 설명하는 짧은 글입니다. 그림을 선택하면 브라우저에서 바로 실행됩니다.',
+  courseSummary:
+    '시뮬레이션 클러스터의 그림으로 설명하는 짧은 글입니다. 글 속의 그림을 선택하면 브라우저에서 바로 실행됩니다.',
   allArticles: '모든 글',
   simulator: '시뮬레이터',
   startLesson: '레슨에서 직접 해 보기',

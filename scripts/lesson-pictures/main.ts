@@ -16,8 +16,8 @@ const ROOM = { width: 880, height: 448 };
 /** The Cluster view has little detail in a still picture, so it is magnified more. */
 const CLUSTER_ROOM = { width: 760, height: 388 };
 
-async function drawLesson({ lesson, texts }: CourseLesson, rasterizer: Rasterizer, folder: string): Promise<void> {
-  const scene = sceneOf(lesson);
+async function drawLesson(entry: CourseLesson, rasterizer: Rasterizer, folder: string): Promise<void> {
+  const [{ lesson, texts }, scene] = [entry, sceneOf(entry)];
   for (const { language } of texts) {
     await changeLanguage(language);
     const drawing = drawScene(scene, {

@@ -4,14 +4,14 @@ import { keysNamed } from '../../src/app/state/navigation/stage-view.ts';
 import { Tallies } from '../../src/app/state/world/tallies.ts';
 import { World } from '../../src/world/world.ts';
 import type { Snapshot } from '../../src/app/views/drawing/snapshot.ts';
-import { concealsAt } from '../../src/features/lesson/logic/challenge.ts';
+import { concealsAt, finalTaskOf } from '../../src/features/lesson/logic/challenge.ts';
 import { Learner, SECOND_US } from '../../src/features/lesson/logic/check/learner.ts';
 import { isTask, viewOfStep, type Lesson } from '../../src/features/lesson/logic/lesson.ts';
 import { fillAll } from '../../src/features/lesson/logic/values.ts';
 import { Messages, type FollowedRequest } from '../../src/protocol/index.ts';
 import type { ViewName } from '../../src/protocol/teaching/views.ts';
 import { HeadlessCluster } from '../../src/session/headless-cluster.ts';
-import { picturedStepOf } from './pictured-step.ts';
+import type { CourseLesson } from '../lesson-pages/course.ts';
 
 /** What the stage shows at one step of a lesson. */
 export interface Scene {
@@ -66,8 +66,15 @@ function playTo(lesson: Lesson, index: number): Learner {
   return learner;
 }
 
-export function sceneOf(lesson: Lesson): Scene {
-  const index = picturedStepOf(lesson);
+/** The step of the article's first figure, or else the one before the final task, whose answer must not be shown. */
+function picturedStepOf({ lesson, article }: CourseLesson): number {
+  if (lesson.isChallenge) return 0;
+  const chosen = lesson.steps.findIndex(({ id }) => id === Object.keys(article?.figures ?? {})[0]);
+  return chosen >= 0 ? chosen : Math.max(0, finalTaskOf(lesson) - 1);
+}
+
+export function sceneOf(entry: CourseLesson): Scene {
+  const [{ lesson }, index] = [entry, picturedStepOf(entry)];
   const { cluster, playthrough, step } = playTo(lesson, index);
   const isConcealed = concealsAt(lesson, index);
   if (isConcealed) cluster.advance(SYMPTOM_US);

@@ -7,7 +7,7 @@ declare const kubeglass: Scripting;
 
 /** The stage's sizes in CSS pixels. */
 const [WIDE, NARROW] = [880, 360];
-const [USUAL_HEIGHT, HEIGHT_STEP, MAX_HEIGHT] = [540, 140, 820];
+const [USUAL_HEIGHT, HEIGHT_STEP, MAX_HEIGHT] = [520, 140, 800];
 
 /** Makes the stage higher until its view leaves nothing out. */
 async function takeStill(page: Page, width: number, height = USUAL_HEIGHT): Promise<Still> {

@@ -97,7 +97,7 @@ function Frame() {
       <MainView isNarrow={screen.isNarrow} isPhone={isPhone} />
       {isCollapsed && (
         <section className="column-strip" aria-label={t('collapsedColumn')}>
-          <GuideLink isCollapsed />
+          {embed?.guide !== false && <GuideLink isCollapsed />}
           {notices}
         </section>
       )}

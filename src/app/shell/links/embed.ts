@@ -43,5 +43,5 @@ export function embedSettings(embed: Embed | undefined): Partial<Settings> {
 /** Returns the shell's CSS classes for the embed options. */
 export const embedClass = (embed: Embed | undefined): string =>
   embed
-    ? `shell--embed ${embed.time ? 'shell--with-time' : ''} ${embed.timeline ? 'shell--with-timeline' : ''} ${embed.panel === undefined ? '' : 'shell--with-panel'}`
+    ? `shell--embed ${embed.guide ? '' : 'shell--without-guide'} ${embed.time ? 'shell--with-time' : ''} ${embed.timeline ? 'shell--with-timeline' : ''} ${embed.panel === undefined ? '' : 'shell--with-panel'}`
     : '';

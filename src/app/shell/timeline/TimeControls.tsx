@@ -33,19 +33,21 @@ export function TimeControls({ hasClock }: { readonly hasClock: boolean }) {
 
 export function PlayPause() {
   const { t } = useTexts('timeline');
-  const { playback, replay } = store();
+  const { playback, replay, deck } = store();
   const paused = useStore(playback, (state) => state.clock.paused);
   const ready = useStore(playback, (state) => state.ready);
   const past = useStore(playback, isPast);
   const replaying = useStore(replay.playing);
-  const runs = past ? replaying : !paused;
+  // The change that leads to a slide or a figure plays by itself, with the clock paused.
+  const change = useStore(deck.state, (state) => state.change);
+  const runs = change ? change === 'playing' : past ? replaying : !paused;
   return (
     <IconButton
       label={runs ? t('pause') : t('play')}
       title={past && !runs ? t('playPast') : `${runs ? t('pause') : t('play')} (${t('keys.space')})`}
       className="time__play"
       disabled={!ready}
-      onClick={() => replay.toggle()}
+      onClick={() => (change ? deck.state.setState({ change: runs ? 'paused' : 'playing' }) : replay.toggle())}
     >
       <Icon name={runs ? 'pause' : 'play'} />
     </IconButton>

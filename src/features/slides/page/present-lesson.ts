@@ -4,7 +4,7 @@ import { keepsPanel, findEntry, type LoadedLesson, loadLesson, textIn } from '..
 import { startAndWait } from './deck-clusters.ts';
 import { translate } from '../../../app/i18n/index.ts';
 import { withClusters, withSharedClusters } from '../../../app/state/activities/slide-clusters.ts';
-import { navigate, store, type Notice } from '../../../app/state/index.ts';
+import { navigate, SCRIPTED, store, type Notice } from '../../../app/state/index.ts';
 import { tidySlide } from '../logic/read.ts';
 import { isPlaceholder } from '../logic/placeholders.ts';
 import { insertSlides, MAX_SLIDES } from './edit.ts';
@@ -164,6 +164,8 @@ export function figureSession(
   const slide = isBare
     ? tidySlide({ atUs, name, message, show, view, subject })
     : { ...rest, ...(panel && hasPanel && { panel }) };
+  // Pods would otherwise glide over from the Cluster view as the figure appears.
+  if (isBare) navigate({ view, subject }, SCRIPTED);
   const playheadUs = slide.atUs + FIGURE_TAIL_US;
   shownFigure.setState(
     {

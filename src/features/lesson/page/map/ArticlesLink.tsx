@@ -3,20 +3,16 @@ import { useLanguage, useTexts } from '../../../../app/i18n/index.ts';
 import { store } from '../../../../app/state/index.ts';
 import { isSingleFile } from '../../../../app/ui/single-file.ts';
 
-let probe: Promise<boolean> | undefined;
-
 /**
  * The package has the same page as a site, without the articles, so only the host can tell whether they are there. It's
  * asked for their style sheet, because some hosts answer any path with a page.
  */
-function hasArticles(): Promise<boolean> {
+async function hasArticles(): Promise<boolean> {
   const { embedded, feed } = store().options;
   // On a server, a figure's frame would open the server's cluster.
-  if (isSingleFile() || embedded || feed) return Promise.resolve(false);
-  return (probe ??= fetch('lessons/page.css', { method: 'HEAD' }).then(
-    ({ ok, headers }) => ok && /css/.test(headers.get('content-type') ?? ''),
-    () => false,
-  ));
+  if (isSingleFile() || embedded || feed) return false;
+  const response = await fetch('lessons/page.css', { method: 'HEAD' }).catch(() => undefined);
+  return response?.ok === true && /css/.test(response.headers.get('content-type') ?? '');
 }
 
 /** Links to the index of articles, if the host has them. */

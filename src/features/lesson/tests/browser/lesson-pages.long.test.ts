@@ -1,4 +1,6 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
+import { readCourse } from '../../../../../scripts/lesson-pages/course.ts';
+import { record } from '../../../../../scripts/site/record.ts';
 import { findings } from '../../../../../tests/browser/accessibility.ts';
 import { Kubeglass } from '../../../../../tests/browser/page.ts';
 import { isReady } from '../../../../../tests/browser/steps.ts';
@@ -21,10 +23,44 @@ test("the service worker leaves a lesson's static page alone, and the page leads
   expect(cached.filter((path) => path.includes('/lessons/'))).toEqual([]);
 
   await page.goto(`${kubeglass.address}ko/lessons/pod-dies`);
-  expect(await page.locator('script').count()).toBe(0);
+  expect(await page.locator('#root').count()).toBe(0);
   expect(await findings(page)).toEqual([]);
   const title = await page.getByRole('heading', { level: 1 }).innerText();
-  await page.getByRole('link', { name: '레슨 시작' }).first().click();
+  await page.getByRole('link', { name: '레슨에서 직접 해 보기' }).click();
   await page.getByRole('region', { name: '레슨' }).getByText(title).first().waitFor();
   expect(complaints).toEqual([]);
+}, 300_000);
+
+test('a figure runs in place, and only one at a time', async () => {
+  const { page, complaints } = await kubeglass.open();
+  await page.getByRole('tab', { name: 'Learn' }).click();
+  const index = await page.getByRole('link', { name: 'Read the lessons as articles' }).getAttribute('href');
+  await page.goto(kubeglass.address + index!);
+  expect(await findings(page)).toEqual([]);
+  await page.getByRole('link', { name: 'When a node fails' }).click();
+  const [first, last] = [page.locator('figure').first(), page.locator('figure').last()];
+  await first.locator('.play').click();
+  await first.frameLocator('iframe').getByRole('group', { name: 'node-2', exact: true }).getByText('Really').waitFor();
+  await last.locator('.play').click();
+  await last.frameLocator('iframe').getByRole('button', { name: 'Step 7' }).waitFor({ timeout: 90_000 });
+  expect(await page.locator('iframe').count()).toBe(1);
+  await last.getByRole('link', { name: 'Stop' }).click();
+  expect(await page.locator('iframe').count()).toBe(0);
+  expect(complaints).toEqual([]);
+}, 300_000);
+
+test('a recorded figure is clean, follows the theme, and has the names of its run', async () => {
+  const entry = readCourse('lessons').find(({ lesson }) => lesson.id === 'node-dies')!;
+  const { steps, stills } = await record(kubeglass.browser, kubeglass.address, entry);
+  const { wide, narrow } = stills['evicted.en']!;
+  const { old } = steps.find(({ id }) => id === 'evicted')!.values;
+  expect(wide.steps[0]).toBe('1. node-2 loses power');
+  expect(stills['evicted.ko']!.wide.steps[0]).toContain('전원');
+  expect(wide.text.join()).toContain(old);
+  for (const { svg } of [wide, narrow]) {
+    expect(svg).toContain(String(old).slice(-5));
+    expect(svg).toContain('fill="var(--ink,#101828)"');
+    expect(svg).not.toMatch(/Capacity|Layers|Power on|React Flow|@font-face/);
+  }
+  expect(Number(/ width="(\d+)"/.exec(narrow.svg)![1])).toBeLessThan(390);
 }, 300_000);

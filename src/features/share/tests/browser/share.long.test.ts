@@ -77,6 +77,9 @@ test('the stage is shared as a link, a PNG, a plain SVG and a looping GIF, and c
     'JetBrains Mono',
   ]);
   for (const name of ['node-1', 'node-2', 'node-3', ...names]) expect(parsed.text).toContain(name);
+  expect(parsed.text).not.toMatch(/Capacity|Layers/);
+  expect(parsed.text).toContain('Cluster view: ');
+  expect(svg).toMatch(/<title>Cluster view: .*<desc>[^<]*node-1/);
 
   const [to, record] = [dialog.getByLabel('To', { exact: true }), dialog.getByRole('button', { name: 'Record' })];
   const end = await to.inputValue();
