@@ -251,6 +251,10 @@ push-once:
     en: "**The difference shows when a machine fails.** Docker Compose and Ansible start your containers when you run them, and don't monitor the machines afterward. Kubernetes and Amazon ECS keep checking, and replace what was lost."
     ko: "**차이는 머신에 장애가 났을 때 드러납니다.** Docker Compose와 Ansible은 실행할 때 컨테이너를 시작할 뿐, 그 뒤로 머신을 감시하지 않습니다. 쿠버네티스와 Amazon ECS는 계속 확인하면서 중단된 컨테이너를 대체합니다."
   figures:
+    replaced:
+      height: 800
+      en: The same power cut in three setups. Only Kubernetes has three working containers again.
+      ko: 같은 정전을 겪은 세 가지 구성입니다. 동작하는 컨테이너가 다시 3개가 된 것은 쿠버네티스뿐입니다.
     orchestrators:
       after: replaced
       en: The Kubernetes shop, with node-2 (striped) still off. The pod marked "new" on {{node}} replaced the lost one, and every request is answered.

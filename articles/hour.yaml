@@ -5,6 +5,7 @@ first-visit:
     ko: "**무엇이 실행되어야 하는지 알려 주면 쿠버네티스가 그 상태를 유지합니다.** 앱을 3개 실행하라고 요청한 뒤 머신 하나의 전원을 끄면, 아무도 지시하지 않아도 클러스터가 대체 파드를 시작합니다."
   figures:
     replaced:
+      height: 600
       en: "{{node}} has no power. The pod marked \"new\" has replaced the one that ran there."
       ko: "{{node}}의 전원이 꺼져 있습니다. 그곳에서 실행되던 파드를 새 파드가 대체했습니다."
     running:
@@ -32,8 +33,8 @@ the-house:
     ko: "**컨트롤 플레인은 무엇을 실행할지 결정하고, 워커 노드는 그것을 실행합니다.** 파드를 하나 더 달라는 요청이 명령줄에서 출발해 실행 중인 컨테이너가 되기까지를 따라가며 누가 무엇을 하는지 알아봅니다."
   figures:
     kubelet:
-      en: The whole cluster, with the third pod running on {{node}}. Every line leads to the API server.
-      ko: 클러스터 전체의 모습입니다. 세 번째 파드가 {{node}}에서 실행 중이고, 모든 선은 API 서버로 이어집니다.
+      en: The whole cluster, with the third pod running on {{node}}. Each node has its own kubelet and container runtime.
+      ko: 클러스터 전체의 모습입니다. 세 번째 파드가 {{node}}에서 실행 중이고, 노드마다 kubelet과 컨테이너 런타임이 있습니다.
     cluster:
       height: 400
       en: A control plane and three worker nodes. The two blue boxes are the shop's pods.
@@ -136,18 +137,18 @@ pod-dies:
     ko: "**삭제된 파드는 대체되고, 비정상 종료된 컨테이너는 재시작됩니다.** 이 둘은 서로 다른 복구입니다. 레플리카셋은 레이블로 파드를 세어 모자란 만큼 만들고, 각 노드의 kubelet은 컨테이너를 그 자리에서 재시작합니다."
   figures:
     replaced:
-      height: 360
+      height: 420
       en: A line leads to each pod that the ReplicaSet counts. The gray pod was deleted, and the one marked "new" replaced it.
       ko: 레플리카셋이 세는 파드마다 선이 이어져 있습니다. 회색 파드는 삭제되었고, 새 파드가 그 자리를 채웠습니다.
     restarted:
       en: One pod over time. Its container fails and is restarted, and the pod is briefly not ready.
       ko: 파드 하나를 시간 순서로 본 모습입니다. 컨테이너가 종료되었다가 재시작되고, 그동안 파드는 잠시 Ready가 아닙니다.
     bare-pod:
-      height: 360
+      height: 420
       en: "`solo` has neither label, so no line leads to it, and the ReplicaSet still finds three pods."
       ko: "`solo`에는 두 레이블이 모두 없어 선이 이어지지 않고, 레플리카셋이 찾는 파드는 여전히 3개입니다."
     adopted:
-      height: 360
+      height: 420
       en: The ReplicaSet found four pods, and went back to three.
       ko: 레플리카셋이 파드 4개를 찾았고, 다시 3개로 줄였습니다.
   reworded:
@@ -211,7 +212,7 @@ deployment:
       ko: 시간은 왼쪽에서 오른쪽으로 흐르고, 막대 하나가 파드 하나의 수명입니다. 새 파드(진한 파랑)가 Ready가 된 뒤에야 이전 파드(파랑)가 종료되므로 실패한 요청이 없습니다.
     predict-typo:
       after: unavailable
-      en: The white gap in the top chart is the time with no Ready pod. The red bars below it are failed requests.
+      en: The gap in the top chart is the time with no Ready pod. The red bars below it are failed requests.
       ko: 위쪽 차트의 빈 구간은 Ready인 파드가 없던 시간입니다. 그 아래의 빨간 막대는 실패한 요청입니다.
     undo:
       en: The two pods at the bottom have the broken image. The three above them keep serving. The failed requests are from the earlier outage.

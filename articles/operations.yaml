@@ -5,6 +5,7 @@ line-cut:
     ko: "**컨트롤 플레인과 연결이 끊긴 노드도 컨테이너는 계속 실행합니다.** 쿠버네티스는 이를 죽은 노드와 구분할 수 없어 약 6분 뒤 다른 노드에서 대체 파드를 시작합니다. 그러면 요청한 것보다 많은 컨테이너가 실행됩니다."
   figures:
     four:
+      height: 620
       en: "The desired state in etcd is three pods, but four (the blue boxes) are running. The one on node-2 is `Terminating` only in the API."
       ko: "etcd에 저장된 레플리카 수는 3인데 실행 중인 파란 상자는 4개입니다. node-2의 파드는 API에서만 `Terminating`입니다."
     not-ready:
@@ -139,9 +140,6 @@ high-availability:
     took-over:
       en: "A crown marks each leader. The scheduler on {{leader}} has stopped, and the one on {{successor}} now leads."
       ko: "왕관은 리더를 나타냅니다. {{leader}}의 스케줄러가 중지되었고, 이제 {{successor}}의 스케줄러가 리더입니다."
-    restore:
-      en: "Before the restore: the shop's keys in etcd are crossed out. All three members are at the same revision, so none of them has the Deployment."
-      ko: 복원하기 전의 모습입니다. etcd에서 삭제된 쇼핑몰의 키에 취소선이 있습니다. 멤버 3개의 리비전이 모두 같으므로 어느 멤버에도 디플로이먼트가 없습니다.
   reworded:
     en:
       "Right-click or long-press the scheduler with the crown, on {{leader}}, and select **Stop kube-scheduler**.": "We stop the leading scheduler, which runs on {{leader}}."

@@ -14,8 +14,8 @@ outage-probes:
       en: Each row is one pod's queue of requests. All three are empty, and every probe (green) is answered quickly.
       ko: 한 줄이 파드 하나의 요청 대기열입니다. 3개 모두 비어 있고, 프로브(초록색)도 바로 응답을 받습니다.
     loop:
-      en: Time runs from left to right, and each black circle is a restart. The three pods are never all Ready (blue) again, and the red bars are failed requests.
-      ko: 시간은 왼쪽에서 오른쪽으로 흐르고, 검은 원은 재시작입니다. 파드 3개가 동시에 Ready(파란색)인 때는 다시 오지 않습니다. 빨간 막대는 실패한 요청입니다.
+      en: Time runs from left to right, and each circular arrow is a restart. The three pods are never all Ready (blue) again, and the red bars are failed requests.
+      ko: 시간은 왼쪽에서 오른쪽으로 흐르고, 둥근 화살표는 재시작입니다. 파드 3개가 동시에 Ready(파란색)인 때는 다시 오지 않습니다. 빨간 막대는 실패한 요청입니다.
   reworded:
     en:
       "You delete one pod. How is": Suppose that you delete one pod. How is

@@ -11,8 +11,8 @@ multi-container:
       en: The pod's containers, and below them a bar for each one over time. `monitor` and nginx wait for `setup`, and the pod isn't Ready yet.
       ko: 파드의 컨테이너와, 각 컨테이너의 상태를 시간 순서로 나타낸 막대입니다. `monitor`와 nginx는 `setup`을 기다리고 있고, 파드는 아직 Ready가 아닙니다.
     together:
-      en: The red cross is the crash, and the black circle is the restart. `monitor` kept running, `setup` didn't run again, and the page still says "Sale today".
-      ko: 빨간 X 표시는 비정상 종료, 검은 원은 재시작입니다. `monitor`는 계속 실행되었고 `setup`은 다시 실행되지 않았으며, 페이지 내용도 "Sale today" 그대로입니다.
+      en: The red cross is the crash, and the circular arrow is the restart. `monitor` kept running, `setup` didn't run again, and the page still says "Sale today".
+      ko: 빨간 X 표시는 비정상 종료, 둥근 화살표는 재시작입니다. `monitor`는 계속 실행되었고 `setup`은 다시 실행되지 않았으며, 페이지 내용도 "Sale today" 그대로입니다.
   reworded:
     en:
       "Only `setup` is running, and": This pod has just started. Only `setup` is running, and
@@ -47,8 +47,8 @@ probes:
     ko: "**readiness 프로브는 파드에 트래픽을 보낼지를, liveness 프로브는 컨테이너를 재시작할지를 결정합니다.** 둘 다 쿠버네티스가 몇 초마다 반복하는 상태 검사입니다. liveness 프로브가 엉뚱한 것을 검사하면 정상인 앱이 계속 강제 종료될 수 있습니다."
   figures:
     restarted:
-      en: The readiness probe runs more often, so it's the first to fail three times, and the pod stops getting requests. The third liveness failure restarts the container (the black circle).
-      ko: 더 자주 실행되는 readiness 프로브가 먼저 3번 실패해 파드로 가는 요청이 끊깁니다. liveness 프로브가 세 번째로 실패하자 컨테이너가 재시작됩니다(검은 원).
+      en: The readiness probe runs more often, so it's the first to fail three times, and the pod stops getting requests. The third liveness failure restarts the container (the circular arrow).
+      ko: 더 자주 실행되는 readiness 프로브가 먼저 3번 실패해 파드로 가는 요청이 끊깁니다. liveness 프로브가 세 번째로 실패하자 컨테이너가 재시작됩니다(둥근 화살표).
     liveness:
       after: hang
       en: Time runs from left to right. A green dot is a probe that passed, and a red cross is one that failed. After the third cross, the pod isn't Ready, but nothing restarts its container.

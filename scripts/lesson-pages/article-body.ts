@@ -54,7 +54,7 @@ function questionHtml(lesson: Lesson, text: LessonText, index: number, context: 
   if (choices.length === 0) return '';
   const right = choices.filter(({ isCorrect }) => isCorrect);
   const reasons = [
-    ...right.map(({ letter, label, why }) => `<p><strong>${letter}. ${label}</strong><br>${why}</p>`),
+    ...right.map(({ letter, label, why }) => `<p><strong>${t.answer} ${letter}. ${label}</strong><br>${why}</p>`),
     ...choices
       .filter(({ isCorrect, why }) => !isCorrect && why !== '')
       .map(({ letter, why }) => `<p class="soft">${right.length > 0 ? t.whyNot(letter) : `${letter}.`} ${why}</p>`),

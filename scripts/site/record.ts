@@ -6,7 +6,7 @@ import { stillsName, type Recording, type Still, type Stills } from '../lesson-p
 declare const kubeglass: Scripting;
 
 /** The stage's sizes in CSS pixels. */
-const [WIDE, NARROW] = [880, 360];
+const [WIDE, NARROW] = [880, 384];
 const [USUAL_HEIGHT, HEIGHT_STEP, MAX_HEIGHT] = [520, 140, 800];
 
 /** Makes the stage higher until its view leaves nothing out. */

@@ -33,23 +33,33 @@ export function captionOfStage(): string {
   return [view, headline].filter(Boolean).join(': ');
 }
 
-/** A drawn view describes itself in sentences. The others have the names and descriptions that a screen reader gets. */
+const THINGS = '[role=group][aria-label], .pod[aria-label], .way';
+
+/** The words that are drawn on a thing itself, and not on the things inside it. A pod's are in its description. */
+function wordsOn(thing: Element): string {
+  if (thing.matches('.pod')) return thing.getAttribute('aria-description') ?? '';
+  const isOwn = (part: Element): boolean => part.closest(THINGS) === thing && part.checkVisibility();
+  const nodes = [thing, ...thing.querySelectorAll('*')].filter(isOwn).flatMap((part) => [...part.childNodes]);
+  const words = nodes.flatMap((node) => (node instanceof Text ? node.data.trim() : []));
+  return words.filter((word) => word !== '' && word !== thing.ariaLabel).join(' ');
+}
+
+/** A drawn view describes itself in sentences. For the others, there is a line for each thing. */
 function textEquivalent(): string[] {
   const sentences = [...subjectElement().querySelectorAll('.picture-text li')].map(({ textContent }) => textContent);
   if (sentences.length > 0) return sentences;
-  const things = [...subjectElement().querySelectorAll('[role=group][aria-label], .pod[aria-label]')];
-  const lines = things
+  return [...subjectElement().querySelectorAll(THINGS)]
     .filter((thing) => thing.checkVisibility({ opacityProperty: true, visibilityProperty: true }))
-    .map((thing) => [thing.ariaLabel, thing.getAttribute('aria-description')].filter(Boolean).join(': '));
-  return [...new Set(lines)];
+    .map((thing) => [thing.ariaLabel, wordsOn(thing)].filter(Boolean).join(': '));
 }
 
 /** Whether the stage is too small for all that its view has to show. */
 export function isCutOff(): boolean {
   const drawn = stageElement().querySelector('.drawn-view__scroll');
   if (drawn) return drawn.scrollHeight > drawn.clientHeight || drawn.querySelector('.fitted__more') !== null;
+  const stage = stageElement();
   // The graph has a toolbar while it scrolls.
-  return stageElement().querySelector('.stage__toolbar') !== null;
+  return stage.matches('.ways') ? stage.scrollHeight > stage.clientHeight : !!stage.querySelector('.stage__toolbar');
 }
 
 /** The stage as a figure for a web page, once it has caught up with the view and the time. Rejects in text mode. */

@@ -13,6 +13,7 @@ import {
 } from '../../state/index.ts';
 import { sentCommand } from '../../state/commands/act-and-notify.ts';
 import { hasRoomUnderStage } from '../../ui/breakpoints.ts';
+import { embedIn } from '../links/embed.ts';
 import type { Screen } from '../useScreen.ts';
 import { visiblePanes, type PaneFacts } from './visible-panes.ts';
 import { contributions, useOpenSources } from '../../feature-api/index.ts';
@@ -66,7 +67,7 @@ export function focusGuide(): void {
 
 function reveal(pane: 'guide' | 'drawer'): void {
   raisePane(pane);
-  if (pane === 'drawer' && hasRoomUnderStage()) return;
+  if ((pane === 'drawer' && hasRoomUnderStage()) || embedIn(location.search)?.guide === false) return;
   if (store().settings.getState().columnCollapsed) changeSettings({ columnCollapsed: false });
 }
 

@@ -56,7 +56,8 @@ test('a recorded figure is clean, follows the theme, and has the names of its ru
   const { old } = steps.find(({ id }) => id === 'evicted')!.values;
   expect(wide.steps[0]).toBe('1. node-2 loses power');
   expect(stills['evicted.ko']!.wide.steps[0]).toContain('전원');
-  expect(wide.text.join()).toContain(old);
+  expect(wide.text).toEqual(expect.arrayContaining([`${old}: Terminating`, 'Really: Powered off']));
+  expect(wide.text.join()).not.toContain('Press');
   for (const { svg } of [wide, narrow]) {
     expect(svg).toContain(String(old).slice(-5));
     expect(svg).toContain('fill="var(--ink,#101828)"');
