@@ -1,11 +1,11 @@
 # The tour and "Kubernetes in an hour". docs/LESSONS.md describes the fields.
 first-visit:
   lead:
-    en: "**You tell Kubernetes what should run, and it keeps that true.** Ask for three copies of an app, cut the power to one of the machines, and the cluster starts a replacement without being told."
+    en: "**You tell Kubernetes what should run, and it keeps it running.** Ask for three copies of an app, cut the power to one of the machines, and the cluster starts a replacement without being told."
     ko: "**무엇이 실행되어야 하는지 알려 주면 쿠버네티스가 그 상태를 유지합니다.** 앱을 3개 실행하라고 요청한 뒤 머신 하나의 전원을 끄면, 아무도 지시하지 않아도 클러스터가 대체 파드를 시작합니다."
   figures:
     replaced:
-      height: 600
+      height: 500
       en: "{{node}} has no power. The pod marked \"new\" has replaced the one that ran there."
       ko: "{{node}}의 전원이 꺼져 있습니다. 그곳에서 실행되던 파드를 새 파드가 대체했습니다."
     running:
@@ -33,8 +33,8 @@ the-house:
     ko: "**컨트롤 플레인은 무엇을 실행할지 결정하고, 워커 노드는 그것을 실행합니다.** 파드를 하나 더 달라는 요청이 명령줄에서 출발해 실행 중인 컨테이너가 되기까지를 따라가며 누가 무엇을 하는지 알아봅니다."
   figures:
     kubelet:
-      en: The whole cluster, with the third pod running on {{node}}. Each node has its own kubelet and container runtime.
-      ko: 클러스터 전체의 모습입니다. 세 번째 파드가 {{node}}에서 실행 중이고, 노드마다 kubelet과 컨테이너 런타임이 있습니다.
+      en: The third pod is running on {{node}}. Each node has its own kubelet and container runtime.
+      ko: 세 번째 파드가 {{node}}에서 실행 중이고, 노드마다 kubelet과 컨테이너 런타임이 있습니다.
     cluster:
       height: 400
       en: A control plane and three worker nodes. The two blue boxes are the shop's pods.
@@ -145,8 +145,8 @@ pod-dies:
       ko: 파드 하나를 시간 순서로 본 모습입니다. 컨테이너가 종료되었다가 재시작되고, 그동안 파드는 잠시 Ready가 아닙니다.
     bare-pod:
       height: 420
-      en: "`solo` has neither label, so no line leads to it, and the ReplicaSet still finds three pods."
-      ko: "`solo`에는 두 레이블이 모두 없어 선이 이어지지 않고, 레플리카셋이 찾는 파드는 여전히 3개입니다."
+      en: "`solo` has none of the selector's labels, so no line leads to it, and the ReplicaSet still finds three pods."
+      ko: "`solo`에는 셀렉터의 레이블이 하나도 없어 선이 이어지지 않고, 레플리카셋이 찾는 파드는 여전히 3개입니다."
     adopted:
       height: 420
       en: The ReplicaSet found four pods, and went back to three.
@@ -203,31 +203,58 @@ names-stay:
 
 deployment:
   lead:
-    en: "**A Deployment replaces its pods a few at a time, so the app keeps serving during an update.** Two settings control the pace. If the new version never becomes Ready, the update stops, and the remaining old pods keep running until you roll back."
-    ko: "**디플로이먼트는 파드를 조금씩 대체하므로 업데이트 중에도 앱이 계속 요청을 처리합니다.** 속도는 설정 2개로 조절합니다. 새 버전이 Ready가 되지 않으면 업데이트가 멈추고, 롤백할 때까지 남은 이전 파드가 계속 실행됩니다."
+    en: "**A Deployment replaces its pods a few at a time, so the app keeps serving during an update.** `maxSurge` and `maxUnavailable` control the pace. If the new version never becomes Ready, the update stops, and the remaining old pods keep running until you roll back."
+    ko: "**디플로이먼트는 파드를 조금씩 대체하므로 업데이트 중에도 앱이 계속 요청을 처리합니다.** 속도는 `maxSurge`와 `maxUnavailable`로 조절합니다. 새 버전이 Ready가 되지 않으면 업데이트가 멈추고, 롤백할 때까지 남은 기존 파드가 계속 실행됩니다."
   figures:
     unavailable:
       after: rolling
-      en: Time runs from left to right, and each bar is one pod's life. An old pod (blue) stops only when a new one (dark blue) is Ready, so no request fails.
-      ko: 시간은 왼쪽에서 오른쪽으로 흐르고, 막대 하나가 파드 하나의 수명입니다. 새 파드(진한 파랑)가 Ready가 된 뒤에야 이전 파드(파랑)가 종료되므로 실패한 요청이 없습니다.
+      en: Time runs from left to right, and each bar is one pod's life. A pod of revision 1 stops only when one of revision 2 is Ready. The strip at the bottom is the users' requests, and none fails.
+      ko: 시간은 왼쪽에서 오른쪽으로 흐르고, 막대 하나가 파드 하나의 수명입니다. 리비전 2의 파드가 Ready가 된 뒤에야 리비전 1의 파드가 종료됩니다. 맨 아래 띠는 사용자의 요청이고, 실패한 요청은 없습니다.
     predict-typo:
       after: unavailable
-      en: The gap in the top chart is the time with no Ready pod. The red bars below it are failed requests.
-      ko: 위쪽 차트의 빈 구간은 Ready인 파드가 없던 시간입니다. 그 아래의 빨간 막대는 실패한 요청입니다.
+      en: "The gap in the chart of Ready pods is the rollout with `maxUnavailable: 4`, and the red bars at the bottom are its failed requests. We then set both limits to their default of 25%, which is what the labels show."
+      ko: "Ready 파드 수 차트의 빈 구간이 `maxUnavailable: 4`로 진행한 롤아웃이고, 맨 아래의 빨간 막대는 그때 실패한 요청입니다. 그림 위쪽의 25%는 그 뒤에 두 설정을 기본값으로 바꾼 결과입니다."
     undo:
-      en: The two pods at the bottom have the broken image. The three above them keep serving. The failed requests are from the earlier outage.
-      ko: 맨 아래 파드 2개가 잘못된 이미지를 사용합니다. 그 위의 3개는 계속 요청을 처리합니다. 실패한 요청은 앞에서 일으킨 장애 때의 것입니다.
+      en: The two red pods have the broken image, and the three above them keep serving. The failed requests are from the earlier outage.
+      ko: 빨간 파드 2개가 잘못된 이미지를 사용하고, 그 위의 3개는 계속 요청을 처리합니다. 실패한 요청은 앞의 장애에서 발생했습니다.
+    trigger:
+      after: undo
+      en: After the rollback, the broken pods are gone, and a fourth pod of the working version is starting.
+      ko: 롤백하자 잘못된 파드가 사라졌고, 정상 버전의 네 번째 파드가 시작되고 있습니다.
   reworded:
     en:
-      " Each bar is one pod's life. The lesson will change the image in the pod template.": " The command below changes the image in the pod template."
-      "Raise it, and start another rollout to compare.": Here it's 1. A higher value makes the rollout faster, but needs more room.
+      " Each bar is one pod's life. The lesson will change the image in the pod template.": " The command below changes the image in the Deployment's pod template."
+      "is Ready (answers its kubelet's test request).": is Ready, which means that it passes its health check, the **readiness probe**.
+      "Raise it, and start another rollout to compare.": |-
+        Here it's 1. A higher value makes the rollout faster, but needs more room. This is the Deployment's strategy:
+
+        ```yaml
+        spec:
+          strategy:
+            rollingUpdate:
+              maxSurge: 1
+              maxUnavailable: 0
+        ```
       "## Cause an outage on purpose": "## Too much at once causes an outage"
-      "Raise it, and select **Start a rollout**, which replaces the pods again with the same image. How high can it go before requests fail?": We raise it to 4, and start another rollout with the same image. All four old pods stop at once, and requests fail until a new pod is Ready.
+      "Raise it, and select **Start a rollout**, which replaces the pods again with the same image. How high can it go before requests fail?": We raise it to 4, and replace the pods again with `kubectl rollout restart`. All four old pods stop at once, and requests fail until a new pod is Ready.
     ko:
-      "값을 올려 속도를 높여 보세요. 롤아웃을 다시 시작해 비교할 수도 있습니다.": 여기서는 1입니다. 값이 클수록 롤아웃이 빨라지지만 여유 공간이 더 필요합니다.
+      " 막대 하나가 파드 하나의 수명입니다.": ""
+      "kubelet의 확인 요청에 응답하면": 상태 검사인 **readiness 프로브**를 통과하면
+      "값을 올려 속도를 높여 보세요. 롤아웃을 다시 시작해 비교할 수도 있습니다.": |-
+        여기서는 1입니다. 값이 클수록 롤아웃이 빨라지지만 여유 공간이 더 필요합니다. 디플로이먼트에는 다음과 같이 설정합니다.
+
+        ```yaml
+        spec:
+          strategy:
+            rollingUpdate:
+              maxSurge: 1
+              maxUnavailable: 0
+        ```
       "## 롤아웃 중에 요청이 실패하게 해 보세요": "## 한꺼번에 대체하면 요청이 실패합니다"
-      "값을 올리고 **롤아웃 시작**을 누르세요. 같은 이미지로 파드를 다시 대체합니다. 얼마까지 올리면 요청이 실패할까요?": 값을 4로 올리고 같은 이미지로 롤아웃을 다시 시작합니다. 이전 파드 4개가 한꺼번에 종료되어, 새 파드가 Ready가 될 때까지 요청이 실패합니다.
+      "사용할 수 없어도 되는 파드 수입니다": 동시에 중단되어도 되는 파드 수입니다
+      "값을 올리고 **롤아웃 시작**을 누르세요. 같은 이미지로 파드를 다시 대체합니다. 얼마까지 올리면 요청이 실패할까요?": 값을 4로 올리고 `kubectl rollout restart`로 파드를 다시 대체합니다. 기존 파드 4개가 한꺼번에 종료되어, 새 파드가 Ready가 될 때까지 요청이 실패합니다.
       "## 롤아웃이 멈췄습니다. 롤백하세요": "## 멈춘 롤아웃 롤백하기"
+      "항상 현재 리비전이 아닌 것을 선택합니다": 항상 현재 리비전에서 직전 리비전으로 옮겨 갑니다
 
 who-goes-where:
   lead:
@@ -254,25 +281,36 @@ who-goes-where:
 
 node-dies:
   lead:
-    en: "**By default, it takes almost six minutes to replace a pod whose node has died.** Kubernetes needs up to 50 seconds to notice, and then waits five more minutes in case the node comes back. Users see errors only during the first wait, as long as other replicas are running."
-    ko: "**노드가 죽으면 그 노드의 파드가 대체되기까지 기본 설정으로 6분 가까이 걸립니다.** 쿠버네티스가 알아차리는 데 최대 50초가 걸리고, 노드가 돌아올지 몰라 5분을 더 기다립니다. 다른 레플리카가 실행 중이라면 사용자는 첫 번째 대기 동안에만 오류를 겪습니다."
+    en: "**By default, it takes almost six minutes to replace a pod whose node (its server) has died.** Kubernetes needs up to 50 seconds to notice, and then waits five more minutes in case the node comes back. Users see errors only until it notices, as long as other replicas are running."
+    ko: "**노드(서버)가 죽으면 그 노드의 파드가 대체되기까지 기본 설정으로 6분 가까이 걸립니다.** 쿠버네티스가 알아차리는 데 최대 50초가 걸리고, 노드가 돌아올지 몰라 5분을 더 기다립니다. 다른 레플리카가 실행 중이라면 사용자는 쿠버네티스가 알아차리기 전까지만 오류를 겪습니다."
   figures:
     silent:
       en: node-2 is off, but Kubernetes believes that it's Ready. Its heartbeat line has gone flat, and the red bars at the bottom are failed requests.
       ko: node-2는 꺼져 있지만 쿠버네티스는 Ready라고 알고 있습니다. 하트비트 선이 평평해졌고, 맨 아래의 빨간 막대는 실패한 요청입니다.
     tolerated:
-      en: node-2 is NotReady, and the countdown to the eviction has started.
-      ko: node-2가 NotReady로 표시되었고, 축출까지 남은 시간이 줄어들기 시작했습니다.
+      en: node-2 is NotReady, and the countdown to the eviction has started. The Service no longer sends requests to its pod, so the red bars have ended.
+      ko: node-2가 NotReady로 표시되었고, 축출까지 남은 시간이 줄어들기 시작했습니다. 서비스가 이 파드로 요청을 보내지 않으므로 빨간 막대가 더는 생기지 않습니다.
     evicted:
-      en: The whole recovery. The numbers mark who did each step.
-      ko: 복구의 전체 과정입니다. 번호는 각 단계를 누가 했는지 나타냅니다.
+      en: The whole recovery. Each number is on the component that did that step.
+      ko: 복구의 전체 과정입니다. 번호는 그 단계를 수행한 컴포넌트에 붙어 있습니다.
   reworded:
     en:
       "Drag node-2 down to cut its power. You can also right-click or long-press it and select **Power off**.": We cut node-2's power. It has no chance to tell the control plane.
+      "node-2's have stopped, but it counts as Ready until the countdown to **NotReady** ends.": node-2 no longer sends any. For now it still counts as Ready, because Kubernetes waits before it marks a node **NotReady**.
+      "and gets about one request in three.": and the one request in three that goes there fails.
+      "so running pods must leave too.": so running pods must leave too, unless they tolerate it.
+      "The pod on {{newNode}} is a new one.": The replacement on {{newNode}} is a new pod.
+      "node-2 is back. Change the toleration so": We power node-2 on again. Change the toleration's `tolerationSeconds` so
       " The lesson will then cut a node's power again to check.": ""
+      "{{victim}} lost power, and a": "With `tolerationSeconds: 30`, we cut the power to {{victim}}, and a"
     ko:
       "## node-2의 전원을 끄세요": "## node-2의 전원 끄기"
       "node-2를 아래로 드래그해서 전원을 끄세요. 오른쪽 클릭하거나 길게 눌러 **전원 끄기**를 선택해도 됩니다.": node-2의 전원을 끕니다. node-2는 이를 컨트롤 플레인에 알릴 틈이 없습니다.
+      "요청 3건 중 1건꼴로 받습니다.": 그리로 가는 요청, 즉 3건 중 1건이 실패합니다.
+      "실행 중인 파드도 떠나야 합니다.": 실행 중인 파드도 이 테인트를 허용하지 않으면 떠나야 합니다.
+      "node-2가 복구되었습니다.": node-2의 전원을 다시 켰습니다.
+      "대체되도록 톨러레이션을 바꾸세요": 대체되도록 톨러레이션의 `tolerationSeconds`를 바꾸세요
+      "{{victim}}의 전원이 꺼졌고, 파드는": "`tolerationSeconds: 30`으로 바꾸고 {{victim}}의 전원을 끄자, 파드는"
 
 nine-steps:
   lead:

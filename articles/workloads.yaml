@@ -56,9 +56,6 @@ probes:
     dependency:
       en: The readiness probe passes, so the shop is answering. Still, every third liveness failure restarts the container.
       ko: readiness 프로브가 성공하므로 쇼핑몰은 응답하고 있습니다. 그런데도 liveness 프로브가 3번 실패할 때마다 컨테이너가 재시작됩니다.
-    crash-loop:
-      en: No probe ever passes, and the pod never becomes Ready. The yellow bars are the waits before a restart.
-      ko: 프로브가 한 번도 성공하지 못해 파드는 Ready가 되지 않습니다. 노란 막대는 재시작 전의 대기 시간입니다.
   reworded:
     en:
       "Each mark on the time axis is one probe. Select **Hang** above the pod, and watch the next ones.": We make the container in one of the two pods hang.
@@ -66,13 +63,27 @@ probes:
       "Next, this container will hang, and requests to it will fail.": Suppose that one of their containers hangs, and requests to it fail.
       "The shop itself works, but": We point the liveness probe at a database that's down. The shop itself works, but
       "The lesson deployed `search`, which needs": Another app, `search`, needs
+      "## Keep the slow starter alive": "## Goal: keep the slow starter alive"
+      "Change only its probes.": Get it to become Ready by changing only its probes.
+      "up to 5 minutes.": |-
+        up to 5 minutes.
+
+        A slow start is what the third kind of probe is for. A **startup probe** has the same fields as the other two, and gives the container `periodSeconds` × `failureThreshold` to start.
     ko:
-      "## 컨테이너의 응답을 멈추세요": "## 컨테이너의 응답 멈추기"
+      "## 컨테이너의 응답을 멈추세요": "## 응답하지 않는 컨테이너"
       "시간 축의 표시 하나가 프로브 한 번입니다. 파드 위의 **응답 멈추기** 버튼을 누르고 다음 프로브를 지켜보세요.": 두 파드 중 하나에서 컨테이너의 응답을 멈춥니다.
       "**liveness 프로브**를 추가하세요.": "**liveness 프로브**를 추가합니다."
       "다음 단계에서 이 컨테이너가 멈추고, 여기로 오는 요청은 실패합니다.": 그중 한 파드의 컨테이너가 멈춰, 그리로 가는 요청이 실패한다고 합시다.
-      "쇼핑몰 자체는 정상인데도": liveness 프로브가 중단된 데이터베이스를 검사하도록 바꿨습니다. 쇼핑몰 자체는 정상인데도
-      "## 느리게 시작하는 앱을 살리세요": "## 느리게 시작하는 앱 살리기"
+      "쇼핑몰 자체는 정상인데도": liveness 프로브가 데이터베이스를 검사하도록 바꿨는데, 그 데이터베이스는 중단된 상태입니다. 쇼핑몰 자체는 정상인데도
+      "## 느리게 시작하는 앱을 살리세요": "## 목표: 느리게 시작하는 앱 살리기"
+      "## 사용자의 오류는 무엇이 끝낼까요?": "## 요청 실패를 먼저 멈추는 프로브는 무엇일까요?"
+      "liveness 프로브의 재시작": liveness 프로브(컨테이너를 재시작해서)
+      "재시작 없이 readiness 프로브": readiness 프로브(재시작 없이)
+      "프로브만 바꾸세요.": 프로브 설정만 바꿔서 파드가 Ready가 되게 하세요.
+      "점점 늘어납니다.": |-
+        점점 늘어납니다.
+
+        시작이 느린 앱을 위해 세 번째 종류의 프로브가 있습니다. **startup 프로브**는 다른 두 프로브와 필드가 같고, 컨테이너가 시작할 때까지 `periodSeconds` × `failureThreshold`만큼 기다려 줍니다.
 
 jobs:
   lead:

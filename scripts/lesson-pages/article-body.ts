@@ -1,4 +1,4 @@
-// A lesson's steps as an article. Hints and solutions are never shown.
+// A lesson's steps as an article. Hints and the commands that solve a goal are never shown.
 import { stripVTControlCharacters } from 'node:util';
 import { isGoal } from '../../src/features/lesson/logic/goal.ts';
 import type { Lesson, LessonText, Step, TextBlock } from '../../src/features/lesson/logic/lesson.ts';
@@ -63,6 +63,20 @@ function questionHtml(lesson: Lesson, text: LessonText, index: number, context: 
   return `<div class="question">${list}\n${fold(t.showAnswer, reasons.join(''), 'answer')}</div>`;
 }
 
+/**
+ * The index of the block that a step's own figure goes before. It shows the step's start, so it precedes the step's first
+ * command. It also doesn't come between a command or a question's choices and the paragraph that leads to them.
+ */
+function figurePlace(blocks: readonly TextBlock[], isQuestion: boolean): number {
+  const command = blocks.findIndex((block) => block.kind === 'code' && block.button !== undefined);
+  if (command < 0 && !isQuestion) return blocks.length;
+  const led = command < 0 ? blocks : blocks.slice(0, command);
+  return Math.max(
+    0,
+    led.findLastIndex(({ kind }) => kind === 'paragraph'),
+  );
+}
+
 /** The steps as HTML. A challenge shows only its ticket, because the later steps explain the cause. */
 export function articleBody(entry: CourseLesson, text: LessonText, root: string, recording?: Recording): string {
   const { lesson, article } = entry;
@@ -84,26 +98,24 @@ export function articleBody(entry: CourseLesson, text: LessonText, root: string,
   }
   function from(index: number): string {
     if (index === count) return '';
-    const [{ id }, { title, blocks }, played] = [lesson.steps[index]!, text.steps[index]!, recording?.steps[index]];
+    const [{ id }, { title, blocks, solved }] = [lesson.steps[index]!, text.steps[index]!];
+    const played = recording?.steps[index];
     const context = contextOf(played);
-    const parts = [
-      title.length > 0 ? `<h2 id="${id}">${inlineHtml(title, context)}</h2>` : '',
-      ...blocks.map((block) => blockHtml(block, context, text.images) + outputHtml(block, played)),
-    ];
-    if (lesson.isChallenge) return parts.join('\n');
+    const heading = title.length > 0 ? `<h2 id="${id}">${inlineHtml(title, context)}</h2>` : '';
+    const parts = blocks.map((block) => blockHtml(block, context, text.images) + outputHtml(block, played));
+    if (lesson.isChallenge) return [heading, ...parts].join('\n');
+    const own = article?.figures[id]?.after === undefined ? figureOf(lesson.steps[index]!) : '';
+    const later = lesson.steps.filter((step) => article?.figures[step.id]?.after === id).map(figureOf);
     const rest = from(index + 1);
-    const figures = lesson.steps.filter((step) => (article?.figures[step.id]?.after ?? step.id) === id).map(figureOf);
+    if (index === goal) {
+      const invitation = `<p>${link(urlOf(id), t.tryGoal, { class: 'button' })}</p>`;
+      const explanation = solved ? `<p><strong>${t.solved}</strong> ${inlineHtml(solved, context)}</p>` : '';
+      const box = ['<section class="goal">', heading, ...parts, invitation, '</section>'];
+      return [...box, own, ...later, fold(t.readOn, explanation + rest, 'rest')].join('\n');
+    }
     const question = questionHtml(lesson, text, index, context);
-    // The paragraph that asks stays next to its choices.
-    const asking = question && blocks.at(-1)?.kind === 'paragraph' ? parts.pop() : '';
-    if (index !== goal) return [...parts, ...figures, asking, question, rest].join('\n');
-    return [
-      '<section class="goal">',
-      ...parts,
-      `<p>${link(urlOf(id), t.tryGoal, { class: 'button' })}</p></section>`,
-      ...figures,
-      rest.trim() && fold(index === count - 2 ? t.showSummary : t.readOn, rest, 'rest'),
-    ].join('\n');
+    parts.splice(figurePlace(blocks, question !== ''), 0, own);
+    return [heading, ...parts, question, ...later, rest].join('\n');
   }
   return from(0);
 }

@@ -33,7 +33,7 @@ export function figureHtml({ id, url, caption, stills }: ArticleFigure, context:
     stills ? stillHtml(stills.wide, 'wide', id) + stillHtml(stills.narrow, 'narrow', id) : '',
     text.length > 0 ? `${tag('ul', { class: 'unseen', 'aria-label': t.inWords })}${items(text)}</ul>` : '',
     key.length > 0 ? `<ol class="key">${key.join('')}</ol>` : '',
-    `<figcaption><p>${markdownHtml(caption, context)}</p>`,
+    `<figcaption>${tag('p', { 'data-running': t.running })}${markdownHtml(caption, context)}</p>`,
     `${link(url, stills ? t.play : t.showFigure, { class: 'button play', ...labels })}</figcaption>`,
     '</figure>',
   ].join('');

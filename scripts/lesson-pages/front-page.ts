@@ -41,11 +41,13 @@ export function frontPageBody(
   const heading = (part: string, className = ''): string =>
     `<h2 id="${part}" class="${className}">${escapeHtml(t.chapters[part] ?? part)}</h2>`;
   const parts = [...new Set(course.map(partOf))];
+  const sections = parts.filter((part) => part !== 'tour');
+  const contents = sections.map((part) => link(`#${part}`, t.chapters[part] ?? part, { class: 'whole' })).join(' · ');
   const tour = parts.includes('tour') ? heading('tour', 'unseen') + cardsOf('tour') : '';
   return [
-    `<header><div><h1>${t.courseTitle}</h1><p class="lead">${t.courseSummary}</p></div>${tour}</header>`,
-    ...parts
-      .filter((part) => part !== 'tour')
-      .map((part) => `${heading(part)}${t.about[part] ? `<p class="soft">${t.about[part]}</p>` : ''}${cardsOf(part)}`),
+    `<header><div><h1>${t.courseTitle}</h1><p class="lead">${t.courseSummary}</p><p class="soft">${contents}</p></div>${tour}</header>`,
+    ...sections.map(
+      (part) => `${heading(part)}${t.about[part] ? `<p class="soft">${t.about[part]}</p>` : ''}${cardsOf(part)}`,
+    ),
   ].join('\n');
 }

@@ -29,7 +29,8 @@ export function inlineHtml(inline: Inline, { root, language, values }: TextConte
   const span = ({ text, code, bold, italic, href }: Span): string => {
     const tags = [code && 'code', bold && 'strong', italic && 'em'].filter(Boolean);
     const html = tags.reduce<string>((inner, name) => `<${name}>${inner}</${name}>`, escapeHtml(text));
-    if (href === undefined) return html;
+    // A name or a flag doesn't break at its hyphens, unless it's too long for a phone's line.
+    if (href === undefined) return code && text.length <= 30 ? `<span class="whole">${html}</span>` : html;
     return `${tag('a', { href: href.startsWith('#') ? root + appPath(language) + href : href })}${html}</a>`;
   };
   return fillInline(inline, values, language).map(span).join('');

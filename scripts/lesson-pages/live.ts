@@ -23,7 +23,7 @@ function start(figure: Element, button: HTMLAnchorElement): void {
     if (source !== frame.contentWindow || data?.kubeglass !== 'ready') return;
     figure.classList.add('figure--live');
     button.textContent = stopLabel;
-    figure.scrollIntoView({ block: 'nearest' });
+    frame.scrollIntoView({ block: 'nearest' });
   };
   addEventListener('message', onMessage);
   button.textContent = starting;
@@ -41,6 +41,8 @@ function start(figure: Element, button: HTMLAnchorElement): void {
 }
 
 document.addEventListener('click', (event) => {
+  // Readers try to select a choice.
+  (event.target as Element).closest('.question li')?.closest('div')!.querySelector('details')!.setAttribute('open', '');
   const pressed = (event.target as Element).closest('.still, .play');
   // With these keys, the link opens in another tab or window.
   if (!pressed || event.ctrlKey || event.metaKey || event.shiftKey) return;

@@ -8,6 +8,7 @@ import { frontPageBody, inReadingOrder, partOf } from './front-page.ts';
 import { escapeHtml, link, markdownHtml, tag } from './html.ts';
 import { PICTURE_SIZE, pictureName, type Pictures } from './pictures.ts';
 import { stillsName, type Recording } from './recording.ts';
+import { termsHtml } from './terms.ts';
 import { texts } from './texts.ts';
 
 export { readCourse } from './course.ts';
@@ -86,13 +87,15 @@ function lessonPage(
   });
   const next = following && textIn(following, language);
   const onward = next ? link(root + pathOf(next.language, following.lesson.id), `${t.next}: ${next.title}`) : '';
+  const steps = articleBody(entry, text, root, recording);
   const body = [
     `<p class="eyebrow">${part} · ${t.minutes(minutes)}</p>`,
     `<h1>${escapeHtml(title)}</h1>`,
     `<p class="lead">${article ? markdownHtml(article.lead[language], context) : escapeHtml(summary)}</p>`,
     hasPlaceholders ? `<p class="soft">${t.placeholders}</p>` : '',
     picture && !recording ? tag('img', { class: 'preview', src: PREVIEW, alt: t.picture(title), ...size }) : '',
-    articleBody(entry, text, root, recording),
+    termsHtml(steps, language),
+    steps,
     `<p class="onward">${start} ${onward}</p>`,
   ].join('\n');
   const still = recording?.stills[stillsName(Object.keys(article?.figures ?? {})[0] ?? '', language)]?.wide;

@@ -30,7 +30,7 @@ ${step(`values:
   hostNode: {get: pods, jsonpath: '{.items[0].spec.nodeName}'}
 check: [{get: pods, count: 0, otherwise: SECRET otherwise}]
 hints: [SECRET hint]
-solved: SECRET solved
+solved: The pod is gone.
 solution: kubectl delete pod SECRET`)}
 
 ## What happened?
@@ -48,7 +48,7 @@ summary: 파드를 삭제합니다.
 
 {{hostNode}}이(가) 실행합니다.
 
-${step('check: [SECRET]\nhints: [SECRET]\nsolved: SECRET')}
+${step('check: [SECRET]\nhints: [SECRET]\nsolved: 파드가 사라졌습니다.')}
 
 ## 어떻게 되었나요?
 
@@ -146,8 +146,12 @@ test("no page has hints, solutions or a challenge's cause", async () => {
 test('what follows the goal is folded, and so are the answer and the reasons of a question', async () => {
   const rest = (await buildSite()).open('lessons/pods/').querySelector('.goal + details:not([open])')!;
   const textsOf = (selector: string) => [...rest.querySelectorAll(selector)].map(({ textContent }) => textContent);
+  expect(textsOf(':scope > p')).toEqual(['With the goal solved: The pod is gone.']);
   expect(textsOf('.question li')).toEqual(['It stayed', 'It went']);
-  expect(textsOf('details.answer:not([open]) p')).toEqual(['B. It wentYou deleted it.', 'Not A: Deleting is final.']);
+  expect(textsOf('details.answer:not([open]) p')).toEqual([
+    'Answer: B. It wentYou deleted it.',
+    'Not A: Deleting is final.',
+  ]);
 });
 
 const article = `pods:
@@ -187,6 +191,7 @@ test('a recording gives an article its names, its output and its stills', () => 
     ['replaced-wide-0', 'replaced-wide-0'],
     ['replaced-narrow-0', 'replaced-narrow-0'],
   ]);
+  expect(page.querySelector('.terms')!.textContent).toMatch(/파드: .*kubelet: /);
   expect(page.querySelector('.key')!.innerHTML).toBe('<li value="2">A &lt;pod&gt; starts</li>');
   expect(page.querySelector('figure .unseen')!.textContent).toBe('node-1');
   expect(files.get('ko/lessons/index.html')).toContain('ko/lessons/pod-dies/cover.svg');
@@ -225,6 +230,13 @@ test('a bad address, a mistake in a lesson or a repeated ID fails the build', as
     '02-other.md:5: chalenge: unknown field',
   );
   await expect(buildSite('', { [path]: challenge })).rejects.toThrow('another lesson has the ID "repair"');
+});
+
+test("a step's figure shows its start, so it comes before the step's command", () => {
+  const files = lessonPageFiles(readCourse(join(import.meta.dirname, '../../lessons')), SITE, new Map());
+  expect(files.get('lessons/deployment/index.html')).toMatch(
+    /step=undo&.*kubectl rollout undo deployment.*step=trigger&/s,
+  );
 });
 
 test('every built-in lesson has a small page without unfilled values', () => {

@@ -9,6 +9,7 @@ const read = (file: string): string => readFileSync(join(folder, file), 'utf8');
 
 /** The first major version of each action that runs on Node.js 24. GitHub has retired the Node.js 20 runtime. */
 const FIRST_ON_NODE_24: Readonly<Record<string, number>> = {
+  'actions/cache': 5,
   'actions/checkout': 5,
   'actions/configure-pages': 6,
   'actions/deploy-pages': 5,

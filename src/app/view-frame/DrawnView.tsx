@@ -48,7 +48,13 @@ export function DrawnView({ name, minText, isReadOnly }: DrawnViewProps) {
   }, [size, minText, hasStrip, measure]);
   const View = drawnViews[name];
   return (
-    <div ref={element} className="drawn-view" {...pointerHandlers} {...(isReadOnly ? {} : { onKeyDown, ...handlers })}>
+    <div
+      ref={element}
+      className="drawn-view"
+      data-view={name}
+      {...pointerHandlers}
+      {...(isReadOnly ? {} : { onKeyDown, ...handlers })}
+    >
       {layout && !isLoading && (
         <ColorsContext value={colors}>
           <div className="drawn-view__scroll">

@@ -4,10 +4,11 @@ import { drawKey } from './key.ts';
 import { Drawing, escapeXml, tag, type Box } from './markup.ts';
 import { drawText, fontOf, joinTextRuns, withGeneratedContent } from './text.ts';
 
-/** Controls that are of no use in a picture. */
+/** Controls that are of no use in a picture. Under the Pod view, the users' bars would seem to share its time axis. */
 const CONTROLS = `.view-buttons, .messages, .react-flow__attribution, .tray, .menu__anchor, .to-present, .picture__tip,
-  .stage__gliding, .stage__toolbar, .grip, .pull-hint, .load-slider, .zone__power, .workload__scale, .icon-button,
-  .fitted__more, [data-control], button .lucide-chevron-down, button .lucide-chevron-right`;
+  .stage__gliding, .stage__toolbar, .grip, .pull-hint, .load-slider, .zone__power, .workload__scale, .button--icon,
+  .fitted__more, [data-control], button .lucide-chevron-down, button .lucide-chevron-right,
+  [data-view=pod] > .users-strip`;
 const GEOMETRY = ['d', 'points', 'x', 'y', 'x1', 'y1', 'x2', 'y2', 'cx', 'cy', 'r', 'rx', 'ry', 'width', 'height'];
 
 interface Layer {

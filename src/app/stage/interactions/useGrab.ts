@@ -48,8 +48,10 @@ export function useGrab({ takeNodes, takePart, scrolls }: Hands) {
     const part = found && (isPod(found.target) || processSwitch(found.target)) ? found : undefined;
     const isAsked = machine === hint.getState();
     const isAimed = part !== undefined && (!isFinger || isSingledOut(part.target));
-    const mayScroll = scrolls || store().options.embedded === true || isInScrollingList(at);
-    const atOnce = !mayScroll || isAsked || at.closest(HANDLES) !== null || (isAimed && node !== undefined);
+    const isEmbedded = store().options.embedded === true;
+    const mayScroll = scrolls || isEmbedded || isInScrollingList(at);
+    const atOnce =
+      !mayScroll || isAsked || at.closest(HANDLES) !== null || (isAimed && node !== undefined && !isEmbedded);
     const from = { clientX, clientY, pointerType, timeStamp, atOnce, ...(isOwnButton(at) && { slack: BUTTON_SLACK }) };
     if (machine !== undefined && (isAsked || !isAimed)) takeNodes!(from, [machine]);
     else if (part && mayChange(part.target.key)) takePart(from, part.target, part.element);
