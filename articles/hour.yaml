@@ -50,9 +50,11 @@ the-house:
       "so you're about to ask for a third pod": so we'll ask for a third pod
       "Drag the slider to ask for one more, or select **Run** to do the same with kubectl.": "This command asks for one more:"
       "Here is your request again, in slow motion.": ""
+      "Right-click or long-press a component": In the lesson, you can right-click or long-press a component
     ko:
       "## 세 번째 파드를 요청하세요": "## 세 번째 파드 요청하기"
       "슬라이더를 드래그해 레플리카를 하나 늘리세요. **실행**을 누르면 같은 일을 kubectl로 합니다.": 다음 명령으로 레플리카를 하나 늘립니다.
+      "컴포넌트를 오른쪽 클릭하거나": 레슨에서는 컴포넌트를 오른쪽 클릭하거나
 
 first-manifest:
   lead:
@@ -165,24 +167,24 @@ pod-dies:
 
 names-stay:
   lead:
-    en: "**Pods come and go, and each new one has a new IP address.** A Service gives them one name and one address that don't change. Kubernetes keeps the list of pods behind it up to date, so clients never need to know them."
-    ko: "**파드는 생기고 사라지며, 새 파드는 IP 주소도 새로 받습니다.** 서비스는 이 파드들에 변하지 않는 이름과 주소를 하나씩 줍니다. 그 뒤에 있는 파드 목록은 쿠버네티스가 갱신하므로 클라이언트는 파드를 알 필요가 없습니다."
+    en: "**A Service gives a group of pods one name and one address that don't change.** Pods come and go, and each new one has a new IP address. Kubernetes keeps the list of pods behind it up to date, so clients never need to know them."
+    ko: "**서비스를 만들면 여러 파드를 변하지 않는 하나의 이름과 주소로 호출할 수 있습니다.** 파드는 생기고 사라지며, 새 파드는 IP 주소도 새로 받습니다. 서비스 뒤에 있는 파드 목록은 쿠버네티스가 갱신하므로 클라이언트는 파드를 알 필요가 없습니다."
   figures:
     call:
       height: 460
-      en: The name leads to the Service, and the Service's EndpointSlice lists the addresses of its two pods.
-      ko: 이름은 서비스로 이어지고, 서비스의 엔드포인트슬라이스에는 파드 2개의 주소가 있습니다.
+      en: The name leads to the Service, and the Service's EndpointSlice lists the addresses of its two pods. `shop` is short for the full name at the top.
+      ko: 이름은 서비스로 이어지고, 서비스의 엔드포인트슬라이스에는 파드 2개의 주소가 있습니다. `shop`은 맨 위에 있는 전체 이름을 줄인 것입니다.
     lookup:
-      en: The first request's path. It goes straight from the client's node to a pod, because a Service is only a set of rules.
-      ko: 첫 번째 요청의 경로입니다. 서비스는 규칙일 뿐이므로 요청은 클라이언트의 노드에서 파드로 곧장 갑니다.
+      en: The first request's path. No server answers at the cluster IP. The rules on the client's node send the request straight to a pod.
+      ko: 첫 번째 요청의 경로입니다. 클러스터 IP에서 응답하는 서버는 없고, 클라이언트 노드의 규칙이 요청을 파드로 곧장 보냅니다.
     followed:
       height: 460
       en: "{{newIp}} is in the list, and {{oldIp}} is gone. The Service's own address is the same as before."
       ko: 목록에 {{newIp}}이(가) 들어왔고 {{oldIp}}은(는) 빠졌습니다. 서비스의 주소는 전과 같습니다.
     no-endpoints:
       height: 340
-      en: The name and the cluster IP still exist, but no pod is behind them.
-      ko: 이름과 클러스터 IP는 그대로 있지만, 그 뒤에 파드가 없습니다.
+      en: The name and the cluster IP still exist, but no pod is behind them. The four pods with `app=shop` are no longer part of this picture.
+      ko: 이름과 클러스터 IP는 그대로 있지만, 그 뒤에 파드가 없습니다. `app=shop`인 파드 4개는 선택되지 않아 그림에서 빠졌습니다.
   reworded:
     en:
       "Send a request to the Service `shop` from a pod named `client`.": Here, a pod named `client` sends a request to the Service `shop`.
@@ -191,6 +193,9 @@ names-stay:
       "The lesson will now delete the pod": Suppose that you delete the pod
       "The lesson will change the selector": Suppose that you change the selector
       "Send a request to see where it stops.": "But the connection is refused:"
+      "** (the picture's **EndpointSlice**)": "**, in an object called an **EndpointSlice**"
+      "When the new pod was Ready, it added": When the new pod was Ready, the controller added
+      "`shop` works again.": We put the selector of `shop` back.
       " This manifest isn't right yet.": ""
     ko:
       "## 이름으로 서비스를 호출하세요": "## 이름으로 서비스 호출하기"
@@ -199,28 +204,28 @@ names-stay:
       "## 파드를 늘려 보세요": "## 파드 늘리기"
       "4개로 늘리고, 서비스의 엔드포인트를 지켜보세요.": 4개로 늘립니다. 새 파드는 Ready가 되는 즉시 엔드포인트에 추가됩니다.
       "요청을 보내 어디서 멈추는지 확인하세요.": 하지만 연결은 거부됩니다.
+      "파드의 주소인 **엔드포인트**의 목록인 **엔드포인트슬라이스**(EndpointSlice)만 관리합니다.": 파드의 주소 목록만 관리합니다. 각 주소를 **엔드포인트**, 그 목록을 **엔드포인트슬라이스**(EndpointSlice)라고 합니다.
+      "주소가 모두 제거되었고, 오류는 표시되지 않았습니다": 목록에서 모두 빠졌습니다. 셀렉터를 바꿀 때는 아무 오류도 나지 않았습니다
+      "`shop`은 복구되었습니다.": "`shop`의 셀렉터는 되돌렸습니다."
+      "DNS는 `cart`라는 이름에 서비스 주소를 알려 주고": "DNS에서 `cart`를 조회하면 서비스의 주소가 나오고"
       " 아래 매니페스트에는 틀린 곳이 있습니다.": ""
 
 deployment:
   lead:
     en: "**A Deployment replaces its pods a few at a time, so the app keeps serving during an update.** `maxSurge` and `maxUnavailable` control the pace. If the new version never becomes Ready, the update stops, and the remaining old pods keep running until you roll back."
-    ko: "**디플로이먼트는 파드를 조금씩 대체하므로 업데이트 중에도 앱이 계속 요청을 처리합니다.** 속도는 `maxSurge`와 `maxUnavailable`로 조절합니다. 새 버전이 Ready가 되지 않으면 업데이트가 멈추고, 롤백할 때까지 남은 기존 파드가 계속 실행됩니다."
+    ko: "**디플로이먼트는 파드를 조금씩 대체하므로 업데이트 중에도 앱이 계속 요청을 처리합니다.** 속도는 `maxSurge`와 `maxUnavailable`로 조절합니다. 새 버전이 Ready가 되지 않으면 업데이트가 멈추고, 남아 있는 기존 파드가 계속 요청을 처리합니다."
   figures:
     unavailable:
       after: rolling
       en: Time runs from left to right, and each bar is one pod's life. A pod of revision 1 stops only when one of revision 2 is Ready. The strip at the bottom is the users' requests, and none fails.
       ko: 시간은 왼쪽에서 오른쪽으로 흐르고, 막대 하나가 파드 하나의 수명입니다. 리비전 2의 파드가 Ready가 된 뒤에야 리비전 1의 파드가 종료됩니다. 맨 아래 띠는 사용자의 요청이고, 실패한 요청은 없습니다.
-    predict-typo:
-      after: unavailable
-      en: "The gap in the chart of Ready pods is the rollout with `maxUnavailable: 4`, and the red bars at the bottom are its failed requests. We then set both limits to their default of 25%, which is what the labels show."
-      ko: "Ready 파드 수 차트의 빈 구간이 `maxUnavailable: 4`로 진행한 롤아웃이고, 맨 아래의 빨간 막대는 그때 실패한 요청입니다. 그림 위쪽의 25%는 그 뒤에 두 설정을 기본값으로 바꾼 결과입니다."
     undo:
-      en: The two red pods have the broken image, and the three above them keep serving. The failed requests are from the earlier outage.
-      ko: 빨간 파드 2개가 잘못된 이미지를 사용하고, 그 위의 3개는 계속 요청을 처리합니다. 실패한 요청은 앞의 장애에서 발생했습니다.
+      en: The two red pods have the broken image, and the three above them keep serving. The earlier gap in the chart, with its failed requests, is the outage that we caused with a `maxUnavailable` of 4.
+      ko: 빨간 파드 2개가 잘못된 이미지를 사용하고, 그 위의 3개는 계속 요청을 처리합니다. 차트의 빈 구간과 실패한 요청은 앞에서 `maxUnavailable`을 4로 올렸을 때의 장애입니다.
     trigger:
       after: undo
-      en: After the rollback, the broken pods are gone, and a fourth pod of the working version is starting.
-      ko: 롤백하자 잘못된 파드가 사라졌고, 정상 버전의 네 번째 파드가 시작되고 있습니다.
+      en: After the rollback, the broken pods are gone, and all four pods run the working version.
+      ko: 롤백하자 잘못된 파드가 사라졌고, 파드 4개가 모두 정상 버전을 실행합니다.
   reworded:
     en:
       " Each bar is one pod's life. The lesson will change the image in the pod template.": " The command below changes the image in the Deployment's pod template."
@@ -235,13 +240,16 @@ deployment:
               maxSurge: 1
               maxUnavailable: 0
         ```
+      "extra pods it can create.": extra pods the rollout can create.
+      "is how many of the four replicas can be unavailable, so that old pods can stop before their replacements are Ready.": is how many old pods can stop before their replacements are Ready.
+      "It always leaves the current revision.": It always switches to the previous revision.
       "## Cause an outage on purpose": "## Too much at once causes an outage"
       "Raise it, and select **Start a rollout**, which replaces the pods again with the same image. How high can it go before requests fail?": We raise it to 4, and replace the pods again with `kubectl rollout restart`. All four old pods stop at once, and requests fail until a new pod is Ready.
     ko:
       " 막대 하나가 파드 하나의 수명입니다.": ""
       "kubelet의 확인 요청에 응답하면": 상태 검사인 **readiness 프로브**를 통과하면
       "값을 올려 속도를 높여 보세요. 롤아웃을 다시 시작해 비교할 수도 있습니다.": |-
-        여기서는 1입니다. 값이 클수록 롤아웃이 빨라지지만 여유 공간이 더 필요합니다. 디플로이먼트에는 다음과 같이 설정합니다.
+        여기서는 1입니다. 값이 클수록 롤아웃이 빨라지지만 CPU와 메모리가 더 필요합니다. 디플로이먼트에는 다음과 같이 설정합니다.
 
         ```yaml
         spec:
@@ -251,7 +259,8 @@ deployment:
               maxUnavailable: 0
         ```
       "## 롤아웃 중에 요청이 실패하게 해 보세요": "## 한꺼번에 대체하면 요청이 실패합니다"
-      "사용할 수 없어도 되는 파드 수입니다": 동시에 중단되어도 되는 파드 수입니다
+      "레플리카 4개 중 사용할 수 없어도 되는 파드 수입니다. 그만큼은 대체 파드가 Ready가 되기 전에 종료할 수 있습니다.": 대체 파드가 Ready가 되기 전에 먼저 종료해도 되는 기존 파드의 수입니다.
+      "사용할 수 없어도 되는 레플리카는": 먼저 종료해도 되는 파드는
       "값을 올리고 **롤아웃 시작**을 누르세요. 같은 이미지로 파드를 다시 대체합니다. 얼마까지 올리면 요청이 실패할까요?": 값을 4로 올리고 `kubectl rollout restart`로 파드를 다시 대체합니다. 기존 파드 4개가 한꺼번에 종료되어, 새 파드가 Ready가 될 때까지 요청이 실패합니다.
       "## 롤아웃이 멈췄습니다. 롤백하세요": "## 멈춘 롤아웃 롤백하기"
       "항상 현재 리비전이 아닌 것을 선택합니다": 항상 현재 리비전에서 직전 리비전으로 옮겨 갑니다

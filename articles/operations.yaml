@@ -47,8 +47,8 @@ draining:
       ko: 빗금은 node-1이 cordon되었다는 뜻입니다. PDB에 여유가 없으므로 API 서버가 두 축출을 모두 HTTP 상태 코드 429로 거부합니다.
     effect:
       after: budget
-      en: Each square in the PDB is a shop pod. The outline surrounds those that must stay Ready, which is now all four.
-      ko: "PDB의 네모 하나가 `shop` 파드 하나입니다. 테두리 안의 파드는 Ready로 남아야 하며, 지금은 4개 모두가 해당합니다."
+      en: Each square in the PDB is a shop pod. All four must now stay Ready, so there is none to spare.
+      ko: "PDB의 네모 하나가 `shop` 파드 하나입니다. 4개 모두 Ready로 남아야 하므로 여유가 없습니다."
     protects:
       after: drain
       en: "After the drain, only the DaemonSet's pod is left on node-1. The two pods marked \"new\" are the replacements."
@@ -58,7 +58,17 @@ draining:
       ko: PDB는 Ready 파드 3개를 요구하지만 하나도 없습니다. 대체 파드는 아직 시작 중이고, 빨간 막대는 실패한 요청입니다.
   reworded:
     en:
-      "Raise `minAvailable` until the PDB allows no evictions.": "With `minAvailable: 1`, its PDB can spare three of them. We raise that to 4, which allows no evictions."
+      "Raise `minAvailable` until the PDB allows no evictions.": "Its PDB's `minAvailable` says how many of them must stay Ready. To see how a PDB holds a drain back, we first set it too high, to 4."
+      "## How many pods can the shop spare?": |-
+        ## Drain, repair, uncordon
+
+        Maintenance takes three steps:
+
+        ```sh
+        kubectl drain node-1 --ignore-daemonsets
+        # Update and reboot the machine.
+        kubectl uncordon node-1
+        ```
       "so tell drain to skip it.": "so we tell drain to skip it:"
       "Make the drain possible, and then run it again in the terminal, without `--timeout`.": |-
         We lower `minAvailable` to 3, and drain again without `--timeout`:
@@ -69,10 +79,21 @@ draining:
         kubectl drain node-1 --ignore-daemonsets
         ```
 
-        One pod is evicted at once. The other has to wait until the first one's replacement is Ready, so no request fails.
+        One pod is evicted immediately. The other has to wait until the first one's replacement is Ready, so no request fails.
     ko:
-      "`minAvailable`을 올리세요.": "`minAvailable`을 1에서 4로 올립니다."
-      "PDB가 축출을 하나도 허용하지 않을 때까지": PDB가 축출을 하나도 허용하지 않도록
+      "## 파드를 몇 개까지 뺄 수 있을까요?": |-
+        ## 드레인, 점검, uncordon
+
+        노드 점검은 세 단계로 진행합니다.
+
+        ```sh
+        kubectl drain node-1 --ignore-daemonsets
+        # 머신을 업데이트하고 재부팅합니다.
+        kubectl uncordon node-1
+        ```
+      "PDB가 축출을 하나도 허용하지 않을 때까지 `minAvailable`을 올리세요.": 그중 Ready로 남아야 하는 수가 PDB의 `minAvailable`입니다. PDB가 드레인을 어떻게 막는지 보려고, 먼저 이 값을 일부러 4로 올립니다.
+      "**cordon**된 node-1은": 드레인은 먼저 노드를 **cordon**(코든, 새 파드의 배치를 막음)합니다. node-1은
+      "축출을 요청하는 드레인이 그렇게 동작합니다.": 파드를 차례로 내보내는 것은 드레인의 축출이고, 직접 삭제는 기다리지 않습니다.
       "## node-1을 드레인해 보세요": "## node-1 드레인해 보기"
       "건너뛰도록 지정하세요.": 건너뛰도록 지정합니다.
       "## 요청 실패 없이 node-1을 비우세요": "## 요청 실패 없이 node-1 비우기"

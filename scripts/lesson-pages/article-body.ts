@@ -1,8 +1,8 @@
-// A lesson's steps as an article. Hints and the commands that solve a goal are never shown.
+// A lesson's steps as an article. Hints are never shown.
 import { stripVTControlCharacters } from 'node:util';
 import { isGoal } from '../../src/features/lesson/logic/goal.ts';
 import type { Lesson, LessonText, Step, TextBlock } from '../../src/features/lesson/logic/lesson.ts';
-import { fill, type Values } from '../../src/features/lesson/logic/values.ts';
+import { fill, fillAll, type Values } from '../../src/features/lesson/logic/values.ts';
 import { appPath } from './addresses.ts';
 import type { CourseLesson } from './course.ts';
 import { figureHtml } from './figure.ts';
@@ -39,7 +39,19 @@ function outputHtml(block: TextBlock, step: PlayedStep | undefined): string {
     .split(/\r?\n/);
   const half = MAX_OUTPUT_LINES / 2;
   const shown = lines.length > MAX_OUTPUT_LINES + 1 ? [...lines.slice(0, half), '…', ...lines.slice(-half)] : lines;
-  return shown.join('') === '' ? '' : codeHtml(shown.join('\n'), 'output');
+  // Only a table keeps its long lines.
+  const className = /\S {2,}\S/.test(shown.join('\n')) ? 'output' : 'output wrapped';
+  return shown.join('') === '' ? '' : codeHtml(shown.join('\n'), className);
+}
+
+/** The commands and manifests of a goal's model solution. Empty if part of it is done on the stage, and can't be typed. */
+function solutionHtml({ solution }: Step, { values, language }: TextContext): string {
+  const actions = fillAll(solution, values).filter((action) => typeof action === 'string' || !('sleep' in action));
+  const typed = actions.flatMap((action) =>
+    typeof action === 'string' ? action : 'apply' in action ? action.apply : [],
+  );
+  if (typed.length === 0 || typed.length < actions.length) return '';
+  return `<p>${texts[language].solution}</p>${typed.map((text) => codeHtml(text, 'code wrapped')).join('')}`;
 }
 
 /** The choices, and under them the answer and every choice's reason, folded. */
@@ -109,7 +121,8 @@ export function articleBody(entry: CourseLesson, text: LessonText, root: string,
     const rest = from(index + 1);
     if (index === goal) {
       const invitation = `<p>${link(urlOf(id), t.tryGoal, { class: 'button' })}</p>`;
-      const explanation = solved ? `<p><strong>${t.solved}</strong> ${inlineHtml(solved, context)}</p>` : '';
+      const explanation =
+        solutionHtml(lesson.steps[index]!, context) + (solved ? `<p>${inlineHtml(solved, context)}</p>` : '');
       const box = ['<section class="goal">', heading, ...parts, invitation, '</section>'];
       return [...box, own, ...later, fold(t.readOn, explanation + rest, 'rest')].join('\n');
     }

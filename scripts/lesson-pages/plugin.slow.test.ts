@@ -31,7 +31,7 @@ ${step(`values:
 check: [{get: pods, count: 0, otherwise: SECRET otherwise}]
 hints: [SECRET hint]
 solved: The pod is gone.
-solution: kubectl delete pod SECRET`)}
+solution: kubectl delete pod {{victim}}`)}
 
 ## What happened?
 
@@ -137,7 +137,7 @@ test('a page has the escaped text, placeholders for values, and links into the a
   ]);
 });
 
-test("no page has hints, solutions or a challenge's cause", async () => {
+test("no page has hints, or a challenge's solution or cause", async () => {
   const { files, read } = await buildSite();
   expect(read('lessons/repair/index.html')).toContain('<blockquote>Customers get errors.</blockquote>');
   expect(files.filter((path) => read(path).includes('SECRET'))).toEqual([]);
@@ -146,7 +146,7 @@ test("no page has hints, solutions or a challenge's cause", async () => {
 test('what follows the goal is folded, and so are the answer and the reasons of a question', async () => {
   const rest = (await buildSite()).open('lessons/pods/').querySelector('.goal + details:not([open])')!;
   const textsOf = (selector: string) => [...rest.querySelectorAll(selector)].map(({ textContent }) => textContent);
-  expect(textsOf(':scope > p')).toEqual(['With the goal solved: The pod is gone.']);
+  expect(textsOf(':scope > :is(pre, p)').slice(1)).toEqual(['kubectl delete pod <pod-name>', 'The pod is gone.']);
   expect(textsOf('.question li')).toEqual(['It stayed', 'It went']);
   expect(textsOf('details.answer:not([open]) p')).toEqual([
     'Answer: B. It wentYou deleted it.',
@@ -237,6 +237,12 @@ test("a step's figure shows its start, so it comes before the step's command", (
   expect(files.get('lessons/deployment/index.html')).toMatch(
     /step=undo&.*kubectl rollout undo deployment.*step=trigger&/s,
   );
+});
+
+test('a solution that includes a fault is explained, but not shown in part', () => {
+  const files = lessonPageFiles(readCourse(join(import.meta.dirname, '../../lessons')), SITE, new Map());
+  expect(files.get('lessons/the-house/index.html')).not.toContain('--replicas=6');
+  expect(files.get('lessons/the-house/index.html')).toContain('The controller manager still creates pods');
 });
 
 test('every built-in lesson has a small page without unfilled values', () => {

@@ -1,19 +1,20 @@
 import type { FrameWord } from '../../../embed/frame.ts';
 import { store } from '../../state/index.ts';
+import { embedIn } from './embed.ts';
 
 /** Posts readiness and lesson progress to the parent page. None of it is sensitive, so any origin may receive it. */
 export function notifyParent(): void {
   const say = (word: FrameWord): void => parent.postMessage(word, '*');
-  const { playback, lesson } = store();
-  const sayReady = (): void => say({ kubeglass: 'ready', detail: null });
-  if (playback.getState().ready) sayReady();
-  else {
-    const stop = playback.subscribe(({ ready }) => {
-      if (!ready) return;
-      stop();
-      sayReady();
-    });
-  }
+  const { playback, lesson, deck } = store();
+  // A figure's parent shows a still until then, so the figure must have its first picture.
+  const isFigure = embedIn(location.search)?.guide === false && /[#&]step=/.test(location.hash);
+  const sayIfReady = (): void => {
+    if (!playback.getState().ready || (isFigure && deck.slides.length > 0 && !deck.state.getState().shown)) return;
+    stops.forEach((stop) => stop());
+    say({ kubeglass: 'ready', detail: null });
+  };
+  const stops = [playback.subscribe(sayIfReady), deck.state.subscribe(sayIfReady)];
+  sayIfReady();
   let told = '';
   lesson.subscribe(({ id, step, steps }) => {
     if (id === '' || told === `${id} ${step}`) return;

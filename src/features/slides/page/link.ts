@@ -16,8 +16,11 @@ export function slidesSession(opens: string): Promise<SessionFile | undefined> {
 /** Shows the session that a step's link has opened. */
 export async function showFigure(): Promise<void> {
   const { deck } = store();
-  const fromUs = figureShownBy(deck.slides)?.playsFromUs;
-  await (fromUs === undefined ? deck.show(0) : playerOf(store()).playFrom(fromUs));
+  const { playsFromUs, played } = figureShownBy(deck.slides) ?? {};
+  if (playsFromUs === undefined) return deck.show(0);
+  // The guide would set these too, but only once its code has loaded.
+  if (played) store().highlight.setState(played.context);
+  await playerOf(store()).playFrom(playsFromUs);
 }
 
 /** The index of the slide for `#slides=ID&slide=3`. A lesson's slides are its steps, so links number them alike. */
