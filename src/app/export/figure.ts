@@ -19,6 +19,8 @@ export interface Figure {
 }
 
 const SETTLE_TIMEOUT_MS = 60_000;
+/** In CSS pixels. A web page adds its own padding, and a phone has no width to spare. */
+const [INLINE_MARGIN, FILE_MARGIN] = [4, 16];
 
 /** An application's diagram also comes without the users' strip. */
 const subjectElement = (): HTMLElement =>
@@ -35,10 +37,13 @@ export function captionOfStage(): string {
 
 const THINGS = '[role=group][aria-label], .pod[aria-label], .way';
 
-/** The words that are drawn on a thing itself, and not on the things inside it. A pod's are in its description. */
+/** These show their state as shapes, so their description stands in for it. */
+const DESCRIBED = '.pod, .workload, .workload [role=group]';
+
+/** The words that are drawn on a thing itself, and not on the things inside it. Its steps are listed separately. */
 function wordsOn(thing: Element): string {
-  if (thing.matches('.pod')) return thing.getAttribute('aria-description') ?? '';
-  const isOwn = (part: Element): boolean => part.closest(THINGS) === thing && part.checkVisibility();
+  if (thing.matches(DESCRIBED)) return thing.getAttribute('aria-description') ?? '';
+  const isOwn = (part: Element): boolean => part.closest(`${THINGS}, .step-number`) === thing && part.checkVisibility();
   const nodes = [thing, ...thing.querySelectorAll('*')].filter(isOwn).flatMap((part) => [...part.childNodes]);
   const words = nodes.flatMap((node) => (node instanceof Text ? node.data.trim() : []));
   return words.filter((word) => word !== '' && word !== thing.ariaLabel).join(' ');
@@ -66,7 +71,7 @@ export function isCutOff(): boolean {
 export async function figureOfStage(): Promise<Figure> {
   if (document.querySelector('.stage-text')) throw new Error('figure: the stage is shown as text');
   await settleStage(AbortSignal.timeout(SETTLE_TIMEOUT_MS));
-  const svg = themed(() => svgOf(subjectElement(), { isCropped: true }));
+  const svg = themed(() => svgOf(subjectElement(), { margin: INLINE_MARGIN }));
   return { svg, caption: captionOfStage(), steps: keyOfStage(), text: textEquivalent(), isWhole: !isCutOff() };
 }
 
@@ -76,7 +81,7 @@ export async function figureOfStage(): Promise<Figure> {
  */
 export async function figureFile(format: 'png' | 'svg'): Promise<Blob> {
   const caption = captionOfStage();
-  const subject = [subjectElement(), { isCropped: true, key: [caption, ...keyOfStage()] }] as const;
+  const subject = [subjectElement(), { margin: FILE_MARGIN, key: [caption, ...keyOfStage()] }] as const;
   if (format === 'png') return pngOf(...subject);
   const words = tag('title', {}, escapeXml(caption)) + tag('desc', {}, textEquivalent().map(escapeXml).join('\n'));
   const svg = await withTypefaces(svgOf(...subject));

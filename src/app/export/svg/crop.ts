@@ -1,10 +1,7 @@
 import { grow, type Box } from './markup.ts';
 
-/** In CSS pixels. */
-const MARGIN = 12;
-
-/** The part of `frame` that SVG markup draws on, with a margin around it. */
-export function croppedBox(markup: string, frame: Box): Box {
+/** The part of `frame` that SVG markup draws on, with `margin` CSS pixels around it. */
+export function croppedBox(markup: string, frame: Box, margin: number): Box {
   const text = `<svg xmlns="http://www.w3.org/2000/svg" xmlns:xlink="http://www.w3.org/1999/xlink">${markup}</svg>`;
   const svg = new DOMParser().parseFromString(text, 'image/svg+xml').querySelector('svg')!;
   // Only a rendered element can be measured.
@@ -14,7 +11,7 @@ export function croppedBox(markup: string, frame: Box): Box {
   const [x, y] = [Math.floor(Math.max(frame.x, drawn.x)), Math.floor(Math.max(frame.y, drawn.y))];
   const width = Math.ceil(Math.min(frame.x + frame.width, drawn.x + drawn.width) - x);
   const height = Math.ceil(Math.min(frame.y + frame.height, drawn.y + drawn.height) - y);
-  return grow({ x, y, width, height }, MARGIN);
+  return grow({ x, y, width, height }, margin);
 }
 
 /** A copy of the painted part of a canvas, with its place in canvas pixels. Undefined if the canvas is blank. */

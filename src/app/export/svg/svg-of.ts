@@ -31,19 +31,19 @@ interface Place {
 interface SvgOptions {
   /** Paragraphs to write under the picture. */
   readonly key?: readonly string[];
-  /** Leaves out the empty space around what is drawn. */
-  readonly isCropped?: boolean;
+  /** Crops the empty space around what is drawn to this many CSS pixels. */
+  readonly margin?: number;
 }
 
 /** Converts what an element shows to an SVG of plain shapes and text, which doesn't need a browser to open. */
-export function svgOf(root: HTMLElement, { key = [], isCropped = false }: SvgOptions = {}): string {
+export function svgOf(root: HTMLElement, { key = [], margin }: SvgOptions = {}): string {
   const { x, y, width, height } = root.getBoundingClientRect();
   const [drawing, style] = [new Drawing(), getComputedStyle(root)];
   const toLocal = new DOMMatrix().translate(-x, -y);
   const place: Place = { drawing, toLocal, scale: 1, ellipsisX: Infinity, layers: [], clips: [] };
   const content = joinTextRuns(withGeneratedContent(root, () => stack(drawElement(root, place), place.layers)));
   const frame = { x: 0, y: 0, width, height };
-  const picture = isCropped ? croppedBox(content, frame) : frame;
+  const picture = margin === undefined ? frame : croppedBox(content, frame, margin);
   const { markup: legend, bottom } = drawKey(drawing, key, style, picture);
   const size = { width: picture.width, height: bottom - picture.y };
   const background = { ...picture, ...size, ...drawing.paint('fill', style.getPropertyValue('--ground')) };

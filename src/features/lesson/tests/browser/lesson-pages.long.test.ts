@@ -56,7 +56,13 @@ test('a recorded figure is clean, follows the theme, and has the names of its ru
   const { old } = steps.find(({ id }) => id === 'evicted')!.values;
   expect(wide.steps[0]).toBe('1. node-2 loses power');
   expect(stills['evicted.ko']!.wide.steps[0]).toContain('전원');
-  expect(wide.text).toEqual(expect.arrayContaining([`${old}: Terminating`, 'Really: Powered off']));
+  const lines = [
+    `${old}: Running, Terminating`,
+    'Really: Powered off',
+    'node-2: NotReady unreachable:NoExecute',
+    'Deployment shop: 3 of 3 ready',
+  ];
+  expect(wide.text).toEqual(expect.arrayContaining(lines));
   expect(wide.text.join()).not.toContain('Press');
   for (const { svg } of [wide, narrow]) {
     expect(svg).toContain(String(old).slice(-5));
