@@ -5,7 +5,7 @@ line-cut:
     ko: "**컨트롤 플레인과 연결이 끊긴 노드도 컨테이너는 계속 실행합니다.** 쿠버네티스는 이를 죽은 노드와 구분할 수 없어 약 6분 뒤 다른 노드에서 대체 파드를 시작합니다. 그러면 요청한 것보다 많은 컨테이너가 실행됩니다."
   figures:
     four:
-      height: 680
+      height: 720
       en: "The desired state in etcd is three pods, but four (the blue boxes) are running. The one on node-2 is `Terminating` only in the API."
       ko: "etcd에 저장된 레플리카 수는 3인데 실행 중인 파란 상자는 4개입니다. node-2의 파드는 API에서만 `Terminating`입니다."
     not-ready:
