@@ -6,7 +6,7 @@ import { embedIn } from './embed.ts';
 export function notifyParent(): void {
   const say = (word: FrameWord): void => parent.postMessage(word, '*');
   const { playback, lesson, deck } = store();
-  // A figure's parent shows a still until then, so the figure must have its first picture.
+  // A figure's parent shows a still until then, so the figure must have been drawn.
   const isFigure = embedIn(location.search)?.guide === false && /[#&]step=/.test(location.hash);
   const sayIfReady = (): void => {
     if (!playback.getState().ready || (isFigure && deck.slides.length > 0 && !deck.state.getState().shown)) return;
