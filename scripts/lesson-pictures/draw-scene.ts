@@ -18,6 +18,7 @@ import type { Drawing, Figure, Room } from '../../src/app/views/drawing/model.ts
 import { readHistory } from '../../src/app/views/history/facts.ts';
 import { historyFigure } from '../../src/app/views/history/layout.ts';
 import { historyTexts } from '../../src/app/views/history/text/index.ts';
+import { POD_NETWORK, podNetworkFigure } from '../../src/app/views/network/draw-pod-network.ts';
 import { requestFigure } from '../../src/app/views/network/draw-request.ts';
 import { routesFigure } from '../../src/app/views/network/draw-routes.ts';
 import { serviceFigure } from '../../src/app/views/network/draw-service.ts';
@@ -68,7 +69,8 @@ export const viewTexts = [
 
 const ignore = (): void => {};
 
-function networkFigure({ snapshot, requests }: Scene): Figure | undefined {
+function networkFigure({ snapshot, requests, names }: Scene): Figure | undefined {
+  if (names.includes(POD_NETWORK)) return podNetworkFigure(snapshot, requests);
   const { world, subjects } = snapshot;
   const { request } = follow(undefined, requests, snapshot);
   if (request) {

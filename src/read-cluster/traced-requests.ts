@@ -5,6 +5,9 @@ export const ipOf = (address: string): string => address.split(':')[0]!;
 
 export const portOf = (address: string): string => address.split(':')[1] ?? '';
 
+/** The simulation has no ICMP. `ping` connects to port 0, and takes the refusal as its reply. */
+export const isPing = ({ asked }: Pick<FollowedPacket, 'asked'>): boolean => portOf(asked) === '0';
+
 /** `A web.default.svc.cluster.local.` → `web.default.svc.cluster.local` */
 export const questionOf = ({ path }: FollowedPacket): string => path.replace(/^\S+ /, '').replace(/\.$/, '');
 

@@ -5,6 +5,7 @@ import {
   inspectionOf,
   type ActorRecord,
   type Change,
+  type LinkRecord,
   type ObjectRecord,
   type Reading,
   type TableName,
@@ -26,7 +27,7 @@ export interface Life {
   readonly versions: Version<ObjectRecord>[];
 }
 
-const OBJECTS = /^(pods|deployments|replicasets|statefulsets|daemonsets|jobs|cronjobs)\//;
+const OBJECTS = /^(pods|deployments|replicasets|statefulsets|daemonsets|jobs|cronjobs|endpointslices)\//;
 
 /** What must differ for an actor's record to count as a new version. Undefined for the actors that aren't indexed. */
 function signatureOf(actor: ActorRecord): string | undefined {
@@ -39,6 +40,7 @@ export class Recording {
   private readonly byKey = new Map<string, Version<TableRecord>[]>();
   private readonly byOwner = new Map<string, Life[]>();
   private readonly living = new Map<string, Life>();
+  private readonly linkKeys = new Set<string>();
   private readonly earliestUs: number;
   /** The last change that was read, and how many of those read have its time. */
   private last: WireChange | undefined;
@@ -59,6 +61,11 @@ export class Recording {
   /** The readings with a key up to a time, oldest first, without those of an earlier object that had the same name. */
   readings<T extends Reading>(key: string, uid: string | undefined, untilUs: number): T[] {
     return this.versions<T>('readings', key, untilUs).flatMap(({ record }) => (record?.uid === uid && record) || []);
+  }
+
+  /** The links that were cut or slow at a time. */
+  links(atUs: number): LinkRecord[] {
+    return [...this.linkKeys].flatMap((key) => this.versions<LinkRecord>('links', key, atUs).at(-1)?.record ?? []);
   }
 
   /** The pods that a workload has had up to a time, oldest first. A pod without a workload is its own. */
@@ -86,7 +93,7 @@ export class Recording {
   /** Adds the records that existed when the remembered history starts. */
   private addSurvivors(world: World): void {
     const first = new Map<string, Partial<Change> & Pick<Change, 'table' | 'key'>>();
-    for (const table of ['objects', 'actors', 'machines', 'readings'] as const)
+    for (const table of ['objects', 'actors', 'machines', 'links', 'readings'] as const)
       for (const [key, before] of world.tables[table]) first.set(`${table}:${key}`, { table, key, before });
     for (const change of world.between(-1, Infinity).toReversed())
       if ('before' in change) first.set(`${change.table}:${change.key}`, change as Change);
@@ -97,7 +104,8 @@ export class Recording {
   }
 
   private add(table: TableName, key: string, version: Version<TableRecord>): void {
-    if (table === 'links' || (table === 'objects' && !OBJECTS.test(key))) return;
+    if (table === 'objects' && !OBJECTS.test(key)) return;
+    if (table === 'links') this.linkKeys.add(key);
     if (table === 'actors') return this.addActor(version as Version<ActorRecord>);
     append(this.byKey, `${table}:${key}`, version);
     if (table === 'objects' && key.startsWith('pods/')) this.addPod(key, version as Version<ObjectRecord>);

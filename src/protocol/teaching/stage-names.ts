@@ -39,7 +39,7 @@ const COMPONENT =
   /^(control-plane|kubectl|kube-apiserver|etcd|kube-scheduler|(kube|cloud)-controller-manager|cloud|registry|storage|users)$/;
 const DAEMON = /^(kubelet|containerd|kube-proxy)(\/[a-z0-9][a-z0-9.-]*\*?)?$/;
 const DETAIL =
-  /^(etcd\/keys|watch|kube-apiserver\/stages|cri|containers|usage|qos|requests|limits|rules|proxy-modes|leader|link|zone|taint|toleration|nodeselector|affinity|priority|memory|selector|operator|gpu|ip|image|steps|traces|load|probe\/(readiness|liveness|startup))$/;
+  /^(etcd\/keys|watch|kube-apiserver\/stages|cri|containers|termination|pod-network|usage|qos|requests|limits|rules|proxy-modes|leader|link|zone|taint|toleration|nodeselector|affinity|priority|memory|selector|operator|gpu|ip|image|steps|traces|load|probe\/(readiness|liveness|startup))$/;
 /** `KIND`, `KIND/NAME` or `KIND/NAMESPACE/NAME`. A name that ends in `*` matches by prefix. */
 const OBJECT = /^([a-z]+)(?:(?:\/[a-z0-9][a-z0-9-]*)?\/(?:[a-z0-9][a-z0-9.-]*\*?|\*))?$/;
 
@@ -53,7 +53,7 @@ export type StagePart =
   | 'preempted'
   | 'waiting'
   | `${'stage' | 'step' | 'value' | 'platform' | 'machine' | 'container' | 'runs' | 'probe' | 'operator'}/${string}`
-  | `${'helm' | 'dns' | 'webhook' | 'queue' | 'network' | 'config' | 'storage' | 'history'}/${string}`;
+  | `${'helm' | 'dns' | 'webhook' | 'queue' | 'network' | 'config' | 'storage' | 'history' | 'stop'}/${string}`;
 
 const FILE = /^file\/\w[\w./-]*$/;
 const USER = /^user\/[^\s/]+$/;
@@ -79,9 +79,9 @@ export const isStageSubject = (name: string): boolean =>
 const OWN_VIEWS: readonly (readonly [RegExp, ViewName])[] = [
   [/^(etcd\/keys|kube-apiserver\/stages|watch|leader)$/, 'control-plane'],
   [/^cri$/, 'node'],
-  [/^(containers|qos|probe\/.*)$/, 'pod'],
+  [/^(containers|termination|qos|probe\/.*)$/, 'pod'],
   [/^(usage|taint|toleration|nodeselector|affinity|priority|memory|gpu)$/, 'capacity'],
-  [/^(rules|proxy-modes|endpointslices|networkpolicies|ingresses|gateways|httproutes)$/, 'network'],
+  [/^(rules|proxy-modes|pod-network|endpointslices|networkpolicies|ingresses|gateways|httproutes)$/, 'network'],
   [/^(horizontalpodautoscalers|jobs|cronjobs)$/, 'history'],
   [/^persistentvolume(claim)?s$/, 'storage'],
   [/^(configmaps|secrets)$/, 'config'],

@@ -180,14 +180,14 @@ export class TimeChart {
     }
   }
 
-  /** Draws the line at the time being viewed, through the same lane as `axis`. It leaves a gap for each label. */
-  cursor({ y, height }: Lane): void {
-    const [nowX, bottom] = [this.x(this.nowUs), y + height];
+  /** Draws a line at a time, through the same lane as `axis`. It leaves a gap for each label. */
+  cursor({ y, height }: Lane, us = this.nowUs, style?: LineStyle): void {
+    const [nowX, bottom] = [this.x(us), y + height];
     const gaps = this.taken.filter(({ x, width }) => x < nowX && nowX < x + width).sort((a, b) => a.y - b.y);
     let top = y + AXIS_HEIGHT - 3;
     for (const gap of [...gaps, { y: bottom, height: 0 }]) {
       const end = Math.min(gap.y, bottom);
-      if (end > top) this.upright(this.nowUs, { y: top, height: end - top }, { stroke: 'ink' });
+      if (end > top) this.upright(us, { y: top, height: end - top }, { stroke: 'ink', ...style });
       top = Math.max(top, gap.y + gap.height);
     }
   }

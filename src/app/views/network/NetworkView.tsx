@@ -11,6 +11,7 @@ import type { Figure } from '../drawing/model.ts';
 import { useSnapshot, type Snapshot } from '../drawing/snapshot.ts';
 import { accessFigure, POLICIES } from './draw-access.ts';
 import { modesFigure } from './draw-modes.ts';
+import { POD_NETWORK, podNetworkFigure } from './draw-pod-network.ts';
 import { requestFigure } from './draw-request.ts';
 import { routesFigure } from './draw-routes.ts';
 import { serviceFigure } from './draw-service.ts';
@@ -39,12 +40,12 @@ export function NetworkView({ room }: ViewProps) {
   return <Network key={epoch} room={room} />;
 }
 
-/** The subject's name if it has a picture of its own, which a router, the policies and kube-proxy's modes do. */
+/** The subject's name if it has a picture of its own, such as a router or the policies. */
 function useOverview({ world }: Snapshot): string | undefined {
   const { view, highlight } = useAppStore();
-  const named = useStore(highlight, ({ shown }) => shown.find((name) => name === MODES));
+  const named = useStore(highlight, ({ shown }) => shown.find((name) => name === MODES || name === POD_NETWORK));
   const subject = useStore(view, (state) => state.subject) ?? named ?? '';
-  return subject === MODES || subject === POLICIES
+  return [MODES, POLICIES, POD_NETWORK].includes(subject)
     ? subject
     : routersOf(world).find((key) => key === subject || refersTo(subject, key));
 }
@@ -84,13 +85,16 @@ function Network({ room }: ViewProps) {
   if (service !== shown.service) setShown({ service });
   const unexposed = shown.about === about ? undefined : unexposedSubject(snapshot);
   const hasPolicies = overview === POLICIES || snapshot.world.byResource.keys('networkpolicies').length > 0;
-  const hasOverview = following !== undefined && !following.request;
-  const figure = useMemo(
-    () => (hasOverview ? overviewFigure(snapshot, overview, service, unexposed) : undefined),
-    [hasOverview, snapshot, overview, service, unexposed],
-  );
-  if (!following) return null;
-  const { request, recent } = following;
+  // The pod network draws a command's packet itself.
+  const request = overview === POD_NETWORK && !following?.isPinned ? undefined : following?.request;
+  const recent = following?.recent;
+  const figure = useMemo(() => {
+    if (!recent || request) return undefined;
+    return overview === POD_NETWORK
+      ? podNetworkFigure(snapshot, recent)
+      : overviewFigure(snapshot, overview, service, unexposed);
+  }, [recent, request, snapshot, overview, service, unexposed]);
+  if (!recent) return null;
   const requests = request ? [request, ...recent.filter(({ id }) => id !== request.id)] : recent;
   // The example of a stream changes several times a second, so the options are keyed by their text.
   const byLabel = new Map<string, FollowedRequest>();
@@ -107,6 +111,7 @@ function Network({ room }: ViewProps) {
     ...objectOptions(snapshot, unexposed),
     ...(hasPolicies ? [{ value: POLICIES, label: t('access.option') }] : []),
     ...(service ? [{ value: MODES, label: t('modes.option') }] : []),
+    ...((service ?? overview) ? [{ value: POD_NETWORK, label: t('pods.option') }] : []),
   ];
   const choose = (value: string): void => {
     pin(byLabel.get(value));

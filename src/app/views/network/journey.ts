@@ -14,6 +14,7 @@ import {
   askedName,
   hopsOf,
   ipOf,
+  isPing,
   isResolved,
   mainOf,
   onwardOf,
@@ -177,7 +178,13 @@ class JourneyBuilder {
     const rows = [{ text: t('rules.none'), tone: 'bad', isMarked: true } as const];
     const rules = rulesTable(node, undefined, { heading: asked, rows });
     const station = this.add({ kind: 'rules', label: rules.title, address: asked, node, rules });
-    const key = service ? (hasPort ? 'noRule' : 'wrongPort') : port === DNS_PORT ? 'noDns' : 'noRule';
+    const key = service
+      ? hasPort || isPing({ asked })
+        ? 'noRule'
+        : 'wrongPort'
+      : port === DNS_PORT
+        ? 'noDns'
+        : 'noRule';
     this.stop(station, t(`step.${key}`, { node, port, service: service?.metadata.name ?? '' }), asked, 'bad');
     return false;
   }
@@ -245,6 +252,7 @@ class JourneyBuilder {
     const stop = (text: string, tone: Tone): void => this.stop(server, text, address, tone);
     if (hops.at(-1)?.route ?? onwardOf(packet)) return this.proxy(packet, server);
     if (!outcome) return stop(t('step.waiting'), 'wait');
+    if (outcome === 'refused' && isPing(packet)) return stop(t('step.replies', values), 'ok');
     if (outcome === 'refused') return stop(t('step.refused', values), 'bad');
     if (outcome !== 'open') {
       const isDead = this.past.machine(server.node ?? '')?.powered === false;

@@ -1,5 +1,12 @@
 import type { Probe } from 'kubernetes-types/core/v1.d.ts';
-import type { ContainerReading, MachineRecord, ObjectRecord, ProbeReading, Reading } from '../../../protocol/index.ts';
+import type {
+  ContainerReading,
+  MachineRecord,
+  MarkRecord,
+  ObjectRecord,
+  ProbeReading,
+  Reading,
+} from '../../../protocol/index.ts';
 import { SECOND_US } from '../../../protocol/time.ts';
 import { keyOf } from '../../../read-cluster/objects.ts';
 import { nodeNameOf } from '../../../read-cluster/pods.ts';
@@ -7,7 +14,7 @@ import { value as quantityValue } from '../../../simulation/apimachinery/quantit
 import { recordingOf } from '../../../world/recording.ts';
 import type { Snapshot } from '../drawing/snapshot.ts';
 import type { Period, Sample } from '../drawing/time-chart.ts';
-import type { ContainerSpec } from './spec.ts';
+import { specsOf, type ContainerSpec } from './spec.ts';
 import { isStandIn, statusesOf } from '../../../read-cluster/containers.ts';
 import { callsReadingOf } from '../../state/queries/calls.ts';
 
@@ -22,6 +29,8 @@ export interface Phase extends Period {
 /** The kubelet's decision to stop a container. It sends SIGKILL at `deadlineUs`. */
 interface Kill {
   readonly atUs: number;
+  /** When it sends SIGTERM, which can be in the future. Undefined if that isn't known. */
+  readonly signalUs: number | undefined;
   readonly deadlineUs: number;
   readonly cause: 'liveness' | 'startup' | 'deleted' | 'other';
 }
@@ -66,6 +75,8 @@ export interface ContainerFacts {
 
 /** How many readings of one kind are looked at. */
 const MAX_READINGS = 600;
+/** The least time between SIGTERM and SIGKILL, even if a hook has used up the grace period. */
+const LEAST_GRACE_US = 2 * SECOND_US;
 
 /** One kind of reading about a pod, since the pod was created. */
 function readingsOf<T extends Reading>({ world, atUs }: Snapshot, pod: ObjectRecord, part: string): Timed<T>[] {
@@ -102,6 +113,35 @@ function phasesOf(changes: readonly Change[], endUs: number): Phase[] {
 
 function causeOf(reason: string): Kill['cause'] {
   return (['liveness', 'startup', 'deleted'] as const).find((word) => reason.split(' ').includes(word)) ?? 'other';
+}
+
+/**
+ * The kubelet sends SIGTERM by calling StopContainer, after the `preStop` hook and, for a sidecar, after the app has
+ * exited. The page doesn't keep every message, so a hook that only sleeps gives the time too.
+ */
+function signalUsOf({ messages }: Snapshot, pod: ObjectRecord, spec: ContainerSpec, grace: Period, exitUs: number) {
+  const { preStop: hook = { sleep: { seconds: 0 } } } = spec.lifecycle ?? {};
+  const seconds = hook.sleep?.seconds ?? /(?:^|-c )\S*sleep (\d+)$/.exec(hook.exec?.command?.join(' ') ?? '')?.[1];
+  const isTimed = seconds !== undefined && spec.role !== 'sidecar';
+  const dueUs = isTimed ? Math.min(grace.toUs, grace.fromUs + Number(seconds) * SECOND_US) : undefined;
+  // A call doesn't name its container, so among several it's the last one before this container's exit.
+  if (specsOf(pod).length > 1 && (isTimed || exitUs === Infinity)) return dueUs;
+  const calls = messages.between(grace.fromUs - 1, Math.min(exitUs, grace.toUs + SECOND_US));
+  return calls.findLast(({ method, about }) => method === 'StopContainer' && about === keyOf(pod))?.sentUs ?? dueUs;
+}
+
+function killOf(
+  snapshot: Snapshot,
+  pod: ObjectRecord,
+  spec: ContainerSpec,
+  { atUs, params }: MarkRecord,
+  readings: readonly Timed<ContainerReading>[],
+): Kill {
+  const grace = { fromUs: atUs, toUs: atUs + Number(params['gracePeriodSeconds']) * SECOND_US };
+  const exitUs = readings.find((one) => one.exit && one.atUs >= atUs)?.atUs ?? Infinity;
+  const signalUs = signalUsOf(snapshot, pod, spec, grace, exitUs);
+  const deadlineUs = Math.max(grace.toUs, (signalUs ?? atUs) + LEAST_GRACE_US);
+  return { atUs, signalUs, deadlineUs, cause: causeOf(String(params['reason'])) };
 }
 
 function probesOf(snapshot: Snapshot, pod: ObjectRecord, container: ContainerSpec, sinceUs: number): ProbeFacts[] {
@@ -144,11 +184,7 @@ export function containerOf(snapshot: Snapshot, pod: ObjectRecord, spec: Contain
     .filter(({ atUs, params }) => params['container'] === spec.name && atUs >= life.fromUs && atUs <= life.toUs);
   const kills = decisions
     .filter(({ method }) => method === 'kubelet.killing')
-    .map(({ atUs, params }) => ({
-      atUs,
-      deadlineUs: atUs + Number(params['gracePeriodSeconds']) * SECOND_US,
-      cause: causeOf(String(params['reason'])),
-    }));
+    .map((mark) => killOf(snapshot, pod, spec, mark, readings));
   const exits = readings.flatMap(({ exit, atUs, startedAtUs }) => {
     const kill = kills.find((one) => startedAtUs > 0 && one.atUs >= startedAtUs && one.atUs <= atUs);
     return exit ? [{ ...exit, atUs, kill }] : [];

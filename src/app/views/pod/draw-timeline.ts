@@ -33,12 +33,14 @@ function phaseTexts({ state, delayUs = 0 }: Phase): string[] {
 }
 
 /** Why each of a container's runs ended, from the longest text to the shortest. */
-function notesOf({ kills, exits, restarts, probes }: ContainerFacts) {
+function notesOf({ kills, exits, restarts, probes }: ContainerFacts, nowUs: number) {
   const t = translate('podView');
-  const ofKills = kills.map(({ atUs, cause }) => {
+  const ofKills = kills.map(({ atUs, signalUs, cause }) => {
     const probe = probes.find(({ type }) => type === cause);
-    if (!probe)
-      return { atUs, isBad: false, texts: [t(cause === 'deleted' ? 'kill.deleted' : 'kill.other'), 'SIGTERM'] };
+    const text = t(cause === 'deleted' ? 'kill.deleted' : 'kill.other');
+    if (!probe && signalUs !== undefined && signalUs <= nowUs)
+      return { atUs: signalUs, isBad: false, texts: [text, 'SIGTERM'] };
+    if (!probe) return { atUs, isBad: false, texts: [t('kill.other')] };
     const values = { count: probe.threshold, probe: probe.type };
     return { atUs, isBad: true, texts: [t('kill.probe', values), t('kill.short', values)] };
   });
@@ -81,7 +83,7 @@ function drawRuns(chart: TimeChart, container: ContainerFacts, whole: Lane, hasN
   }
   exits.forEach(({ code }, at) => chart.result(code === 0, { x: exitXs[at]!, y }, 14));
   for (const x of restartXs) chart.restart({ x, y });
-  const notes = notesOf(container).filter(({ atUs }) => chart.has(atUs));
+  const notes = notesOf(container, chart.nowUs).filter(({ atUs }) => chart.has(atUs));
   const arrowXs: number[] = [];
   for (const { atUs, isBad, texts } of notes) {
     const [x, bottom] = [chart.x(atUs), lane.y + lane.height];
@@ -193,7 +195,7 @@ function plansOf(chart: TimeChart, facts: PodFacts): { plans: Plan[]; optional: 
     ...containers.filter((one) => one !== focus || focus.probes.length === 0),
     ...(focus.probes.length > 0 ? [focus] : []),
   ].map((one): Plan => {
-    const notes = notesOf(one).some(({ atUs }) => chart.has(atUs)) ? NOTES : 0;
+    const notes = notesOf(one, chart.nowUs).some(({ atUs }) => chart.has(atUs)) ? NOTES : 0;
     const title = t('container', { name: one.spec.name });
     return {
       title: fits(title) ? title : short.get(one.spec.name)!,

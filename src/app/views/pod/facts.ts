@@ -8,6 +8,7 @@ import { rangeAround, rangeOver, type TimeRange } from '../drawing/time-range.ts
 import { containerOf, type ContainerFacts } from './containers.ts';
 import { variablesOf, volumesOf, type Entry, type VolumeFacts } from './data.ts';
 import { specsOf } from './spec.ts';
+import { stopOf, type StopFacts } from './stop.ts';
 import { subjectOf } from './subject.ts';
 
 export interface PodFacts {
@@ -28,6 +29,8 @@ export interface PodFacts {
   readonly cpu: readonly Sample[];
   /** Whether to chart CPU and memory use that is far from a limit. A step does only if it names `usage`. */
   readonly hasUsage: boolean;
+  /** Set if the picture is about how the pod stops: once it's deleted, or in a step that names `termination`. */
+  readonly stop: StopFacts | undefined;
 }
 
 export interface Choices {
@@ -116,6 +119,7 @@ export function readPod(snapshot: Snapshot, { kept, container }: Choices = {}): 
   const life = { fromUs: versions[0]?.atUs ?? nowUs, toUs: isGone ? all.at(-1)!.atUs : nowUs };
   const containers = specsOf(pod).map((spec) => containerOf(snapshot, pod, spec, life));
   const cpu = cpuOf(snapshot, pod, life);
+  const isAboutStop = shown.length === 0 ? isGone || isTerminating(pod) : shown.includes('termination');
   return {
     pod,
     isGone,
@@ -129,5 +133,6 @@ export function readPod(snapshot: Snapshot, { kept, container }: Choices = {}): 
     readiness: readinessOf(versions, life.toUs),
     cpu,
     hasUsage: shown.length === 0 || shown.includes('usage'),
+    stop: isAboutStop ? stopOf(snapshot, pod, isGone ? [...versions, all.at(-1)!] : versions) : undefined,
   };
 }

@@ -7,16 +7,18 @@ import { versionOf } from '../../kit/look/workload-colors.ts';
 import type { World } from '../../state/index.ts';
 import type { Drawing, Figure, Level, Room } from '../drawing/model.ts';
 import { badgeWidth, drawPod, drawStatus, NOTE } from '../drawing/parts.ts';
-import { Sheet } from '../drawing/sheet.ts';
+import { onSheet, Sheet } from '../drawing/sheet.ts';
 import { drawInside, type InsideDetail } from './draw-inside.ts';
+import { drawStop } from './draw-stop.ts';
 import { drawTimeline, type TimelineDetail } from './draw-timeline.ts';
 import type { PodFacts } from './facts.ts';
+import type { StopFacts } from './stop.ts';
 
 const INSET = 12;
 const HEADER = 34;
 
 /** Draws the pod's name, its status and its address. Returns the bottom edge. */
-function drawHeader(sheet: Sheet, world: World, { pod, isGone }: PodFacts, y: number): number {
+function drawHeader(sheet: Sheet, world: World, { pod, isGone, stop }: PodFacts, y: number): number {
   const t = translate('podView');
   const width = sheet.room.width - 2 * INSET;
   const view = podStatusOf(pod);
@@ -35,7 +37,8 @@ function drawHeader(sheet: Sheet, world: World, { pod, isGone }: PodFacts, y: nu
   drawStatus(sheet, text, tone, { x: INSET + chip + 8, y: y + 8, maxWidth: badge });
   const { podIP, qosClass } = pod.object['status'] ?? {};
   const node = nodeNameOf(pod);
-  const facts = [podIP && t('address', { ip: podIP }), node, qosClass && `QoS ${qosClass}`].filter(Boolean);
+  const all = stop ? [podIP] : [podIP && t('address', { ip: podIP }), node, qosClass && `QoS ${qosClass}`];
+  const facts = all.filter(Boolean);
   const x = INSET + chip + badge + 20;
   const line = [facts, facts.slice(0, 1), [podIP ?? '']]
     .map((parts) => parts.join(' · '))
@@ -67,9 +70,20 @@ function layOut(world: World, facts: PodFacts, room: Room, inside: InsideDetail,
   return sheet.finish();
 }
 
+function stopLevels(world: World, facts: PodFacts, stop: StopFacts): Level[] {
+  return [false, true].map((isNarrow) => ({
+    minWidth: isNarrow ? 0 : 560,
+    draw: onSheet((sheet) => {
+      const [{ width, height }, y] = [sheet.room, drawHeader(sheet, world, facts, 0) + 2];
+      drawStop(sheet, facts, stop, { x: 0, y, width, height: height - y }, isNarrow);
+    }),
+  }));
+}
+
 /** What is inside a pod, and what happened there over time. If only one fits, the timeline stays if it tells something. */
 export function podFigure(world: World, facts: PodFacts, onFocus?: (container: string) => void): Figure {
-  const { focus, containers, volumes, pod } = facts;
+  const { focus, containers, volumes, pod, stop } = facts;
+  if (stop) return { subject: 'termination', levels: stopLevels(world, facts, stop) };
   const all = containers.length + volumes.length;
   const hasStory = focus.probes.some(({ beats }) => beats.length > 0) || focus.exits.some(({ code }) => code !== 0);
   const levels = [false, true].flatMap((isNarrow) => {

@@ -11,6 +11,7 @@ import type { World } from '../../state/index.ts';
 import { recordingOf } from '../../../world/recording.ts';
 import type { Snapshot } from '../drawing/snapshot.ts';
 import { specsOf } from './spec.ts';
+import { deletionUsOf } from './stop.ts';
 
 /** How long the view stays on a pod that has been deleted. */
 const LINGER_US = 60 * SECOND_US;
@@ -48,11 +49,28 @@ function isTroubled(world: World, pod: ObjectRecord): boolean {
   return hangs || podStatusOf(pod).tone === 'bad';
 }
 
+/** The pod that was deleted last, among the named pods and those of the named workloads. */
+function lastDeleted({ world, subjects, shown = [], atUs, period }: Snapshot): ObjectRecord | undefined {
+  const recording = recordingOf(world);
+  const named = shown.flatMap((name) => (name.startsWith('pod/') ? `pods/default/${name.slice(4)}` : []));
+  const lives = [
+    ...named.map((key) => recording.versions<ObjectRecord>('objects', key, atUs)),
+    ...subjects.flatMap((key) => recording.lives(key, atUs).map(({ versions }) => versions)),
+  ].map((versions) => ({ versions, deletedUs: deletionUsOf(versions) ?? -1 }));
+  const [last] = lives
+    .filter(({ deletedUs }) => deletedUs >= (period?.fromUs ?? 0))
+    .sort((a, b) => b.deletedUs - a.deletedUs);
+  return last?.versions.findLast(({ record }) => record)?.record ?? undefined;
+}
+
 /**
  * The pod that the view is asked about, or else one that the user last changed. Among several, it takes one from the
  * current template, and of those one in trouble, or else stays on the `kept` one, or else takes the newest.
  */
-export function subjectOf({ world, subjects, changed, atUs }: Snapshot, kept = ''): ObjectRecord | undefined {
+export function subjectOf(snapshot: Snapshot, kept = ''): ObjectRecord | undefined {
+  const { world, subjects, changed, atUs, shown } = snapshot;
+  const deleted = shown?.includes('termination') && lastDeleted(snapshot);
+  if (deleted) return deleted;
   let asked: ObjectRecord[] = [];
   for (const key of subjects) if (asked.length === 0) asked = podsFor(world, key);
   const versions = asked.length === 0 ? recordingOf(world).versions<ObjectRecord>('objects', kept, atUs) : [];

@@ -156,6 +156,7 @@ const slider = only({
   max: z.number(),
   step: optional(decimal(0.001, 1_000_000)),
   unit: optional(z.enum(['m', 'Mi', 'Gi', '%'])),
+  afterEach: optional(text()),
 });
 export type Slider = Taken<typeof slider>;
 

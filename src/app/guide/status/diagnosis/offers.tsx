@@ -10,7 +10,7 @@ import { addNodeStep } from '../../../kit/changes/add-node.ts';
 import { ownsCluster, runSteps } from '../../../kit/changes/steps.ts';
 import { actionsOf } from '../../../state/queries/actions.ts';
 import { compact, type Action, type Block } from '../../document/model.ts';
-import { courses } from '../challenge.ts';
+import { lessonActions } from '../next/lesson-actions.ts';
 import type { StatusFacts } from '../facts.ts';
 import { regainNode } from '../next/try-next.ts';
 import type { Explanation } from './explain.ts';
@@ -100,7 +100,6 @@ export function fixOf({ undo, needsNode, cause, id }: Explanation, language: Lan
 /** The commands, the view and the lesson for a problem. */
 export function offersOf(explanation: Explanation, { isPast }: StatusFacts, language: Language): Block[] {
   const { detail, logLine, command, undo, edit, guesser } = explanation;
-  const [lesson] = courses().flatMap(({ find }) => find(explanation.lesson, language) ?? []);
   const actions = compact<Action>(
     !!edit && !isPast && editAction(edit, language),
     !!guesser &&
@@ -110,7 +109,7 @@ export function offersOf(explanation: Explanation, { isPast }: StatusFacts, lang
         run: () => editBehavior(guesser),
       },
     viewAction(explanation, language),
-    lesson && { label: translate('diagnosis', language)('lesson', { title: lesson.title }), run: lesson.open },
+    ...lessonActions(explanation.lesson, language),
   );
   // Running a command in the past would start another future.
   const offer = (line: string): Block => ({

@@ -10,6 +10,8 @@ import { chooseNamespace } from '../../../state/world/choose-namespace.ts';
 import { canComparePlatforms, navigate, store } from '../../../state/index.ts';
 import { compact, type Action } from '../../document/model.ts';
 import { skipAction } from '../steps/on-stage.ts';
+import { stoppedEarly } from '../steps/results.ts';
+import { lessonActions } from '../next/lesson-actions.ts';
 import { invitationOf } from '../next/invitations.ts';
 import { addShop } from '../next/shop.ts';
 import { tryNext } from '../next/try-next.ts';
@@ -124,6 +126,9 @@ const undo: Offer = (situation) => {
   return isLatest && !session.isServed && playback.getState().done > 0 && { label, run: () => void branches.undo() };
 };
 
+const lessonOnStopping: Offer = ({ topic, action, language }) =>
+  topic === 'action' && action && stoppedEarly(action) && lessonActions('pod-stops', language);
+
 const afterFailure: Offer = ({ topic, action, language }) => {
   const run = (): void => navigate({ mode: 'platforms' });
   const ending = topic === 'action' && endingOf(action);
@@ -166,6 +171,7 @@ export const OFFERS: readonly (readonly [Place, Offer])[] = [
   ['primary', now((situation) => needsRepair(situation) && repairAction(situation.language))],
   ['quiet', now(added('quiet'))],
   ['primary', now((situation) => !situation.action && added('primary')(situation))],
+  ['primary', (situation) => situation.hasPanels && lessonOnStopping(situation)],
   ['primary', now(next)],
   ['quiet', now(({ load }) => compact(load?.alternative, load?.cure))],
   ['quiet', ({ picked, ...situation }) => !!picked.showsDetails && details({ picked, ...situation })],

@@ -8,7 +8,7 @@ import { autoscale } from '../../../kit/changes/autoscale.ts';
 import { namespaceFlag, store } from '../../../state/index.ts';
 import type { Action } from '../../document/model.ts';
 import type { Explanation } from '../diagnosis/explain.ts';
-import { courses } from '../challenge.ts';
+import { lessonActions } from '../next/lesson-actions.ts';
 import type { StatusFacts } from '../facts.ts';
 import { sentencesIn } from '../model.ts';
 import { readLoad, type LoadFacts } from './load-facts.ts';
@@ -74,10 +74,7 @@ function offersOf(load: LoadFacts, language: Language): Pick<LoadStatus, 'line' 
   const { name, namespace = '' } = load.autoscaler?.object.metadata ?? {};
   const line = name && `kubectl get hpa ${name}${namespaceFlag(namespace)}`;
   if (load.state !== 'overloaded' && !load.autoscaler) return { others: actions };
-  const others = courses()
-    .flatMap(({ find }) => find('scale-out', language) ?? [])
-    .map(({ title, open }) => ({ label: translate('diagnosis', language)('lesson', { title }), run: open }));
-  return { line, cure: actions[0], alternative: actions[1], others };
+  return { line, cure: actions[0], alternative: actions[1], others: lessonActions('scale-out', language) };
 }
 
 /** Undefined if there is nothing to say about load, or if one of the `problems` has another cause and matters more. */

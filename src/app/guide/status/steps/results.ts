@@ -216,6 +216,10 @@ const isSmoothRollout = (action: ActionRecord): boolean =>
 export const failedIn = ({ id, requests }: ActionRecord, { outageTotals }: StatusFacts): number | undefined =>
   requests?.isShared ? outageTotals?.get(id) : requests?.failed;
 
+/** Whether a rollout most likely lost requests because its old pods stopped before the nodes' rules had changed. */
+export const stoppedEarly = (action: ActionRecord): boolean =>
+  !!action.requests?.failed && !action.requests.isShared && isSmoothRollout(action);
+
 /** The sentences of an action's result, the headline first and the least important last. */
 export function resultSentences(
   action: ActionRecord,
@@ -238,7 +242,7 @@ export function resultSentences(
   // The requests that fail during a repair belong to what it repairs.
   const isRepair = action.kind === 'node-repair' || (action.kind === 'start' && action.requests?.isShared);
   const [failed, isShared] = isRepair ? [0, false] : [telling.failed ?? 0, action.requests?.isShared];
-  const isEarly = failed > 0 && !isShared && isSmoothRollout(action);
+  const isEarly = stoppedEarly(action);
   const context = stepOf(action, 'caught-up') ? 'overload' : isEarly ? 'early' : undefined;
   const added = stepOf(action, 'requested') && stepOf(action, 'registered');
   const growth = added && t('grown', { nodes: nodesIn(added.objects, voice) });

@@ -28,8 +28,9 @@ export function FieldSlider(props: FieldSliderProps) {
   const { dragged, move, hold } = useSliderGesture({
     effectUs,
     commandOf: (chosen) => {
-      const line = sliderCommand(slider, chosen);
-      return { command: { type: 'kubectl', line }, code: line };
+      const code = sliderCommand(slider, chosen);
+      const line = slider.afterEach ? `${code} && ${slider.afterEach}` : code;
+      return { command: { type: 'kubectl', line }, code };
     },
   });
   const { min, max, step, unit = '' } = slider;
