@@ -34,6 +34,48 @@ kube-proxy:
       "kube-proxy가 기본 **프록시 모드**인 iptables로 다시 실행 중입니다.": kube-proxy를 다시 시작하면 기본 **프록시 모드**인 iptables로 실행됩니다.
       "## 규칙이 오래된 노드를 찾으세요": "## 규칙이 오래된 노드 찾기"
 
+pod-network:
+  lead:
+    en: "**Every pod has its own IP address, and can reach any other pod at its address, on any node.** A network plugin hands out the addresses and carries the packets. A Service's address is different: it exists only in rules for its ports, so it usually doesn't answer a ping."
+    ko: "**파드마다 자기 IP 주소가 있고, 어느 노드에 있는 파드와도 그 주소로 통신할 수 있습니다.** 주소를 나눠 주고 패킷을 전달하는 일은 네트워크 플러그인이 맡습니다. 서비스의 주소는 포트별 규칙에만 있어서 대개 ping에 응답하지 않습니다."
+  figures:
+    routes:
+      en: The blue line is the ping. On each node, the highlighted route is the one that matches its destination.
+      ko: 파란 선이 ping의 경로입니다. 각 노드에서 강조된 줄이 목적지와 일치한 라우트입니다.
+    inside:
+      after: ranges
+      en: Each pod's address starts like its node's range. The address next to a node's name is the node's own.
+      ko: 파드의 주소는 앞부분이 자기 노드의 대역과 같습니다. 노드 이름 옆의 주소는 노드 자신의 주소입니다.
+    virtual:
+      en: The ping matches neither the Service's rule nor a pod range, so it never reaches a pod.
+      ko: ping은 서비스의 규칙과도 파드 대역과도 일치하지 않아서 파드에 닿지 못합니다.
+    both:
+      en: A request to port 80 matches the rule, which puts in the pod's address. The routes do the rest.
+      ko: 80번 포트로 가는 요청은 규칙과 일치해 목적지가 파드의 주소로 바뀝니다. 나머지는 라우트가 맡습니다.
+  reworded:
+    en:
+      "Scale `blog` to three replicas, and compare their addresses with the ranges.": "Our cluster has two nodes, with the pods `client` and `shop`. We add three `blog` pods."
+      "See what the pod `client` knows about the network:": "These commands show the address and the routes of the pod `client`:"
+      "From `client`, request the Service's page with `curl`, in the terminal.": |-
+        `curl` connects to TCP port 80, and gets the shop's page:
+
+        ```sh
+        kubectl exec client -- curl -s 10.96.0.80
+        ```
+    ko:
+      "`blog`의 레플리카를 3개로 늘리고 주소를 대역과 비교하세요.": 이 클러스터에는 노드 2개와 파드 `client`, `shop`이 있습니다. 여기에 `blog` 파드 3개를 추가합니다.
+      "## 파드 안에서 살펴보세요": "## 파드 안에서 살펴보기"
+      "파드 `client`의 주소와 라우트를 조회하세요.": 다음 명령은 파드 `client`의 주소와 라우트를 보여 줍니다.
+      "## 파드에 ping을 보내세요": "## 파드에 ping 보내기"
+      "## 서비스에 ping을 보내세요": "## 서비스에 ping 보내기"
+      "## 서비스의 포트로 확인하세요": "## 서비스의 포트로 확인하기"
+      "터미널에서 `curl`을 사용해 `client`에서 서비스의 페이지를 요청하세요.": |-
+        `curl`은 TCP 80번 포트에 연결해 쇼핑몰의 페이지를 받습니다.
+
+        ```sh
+        kubectl exec client -- curl -s 10.96.0.80
+        ```
+
 doors:
   lead:
     en: "**There are four common ways to reach an app from outside the cluster, and they build on each other.** A NodePort Service opens a port on every node, and a LoadBalancer Service puts one address in front of the nodes. An Ingress or a Gateway lets many Services share that address, by routing on the host name and path."

@@ -85,6 +85,45 @@ probes:
 
         시작이 느린 앱을 위해 세 번째 종류의 프로브가 있습니다. **startup 프로브**는 다른 두 프로브와 필드가 같고, 컨테이너가 시작할 때까지 `periodSeconds` × `failureThreshold`만큼 기다려 줍니다.
 
+pod-stops:
+  lead:
+    en: "**When a pod is deleted, two things start at once, and neither waits for the other.** The kubelet stops the container, while each node removes the pod from the rules that send it requests. If the container exits first, those requests fail, also in a rolling update. A short `preStop` sleep prevents that."
+    ko: "**파드를 삭제하면 두 가지 일이 동시에 시작되고, 서로를 기다리지 않습니다.** kubelet은 컨테이너를 종료하고, 각 노드는 요청을 보내는 규칙에서 그 파드를 뺍니다. 컨테이너가 먼저 종료되면 요청이 실패하며, 롤링 업데이트에서도 마찬가지입니다. `preStop`으로 잠깐 기다리면 이를 막을 수 있습니다."
+  figures:
+    race:
+      after: delete
+      en: Time runs from left to right, and the pod is deleted at the dashed line. The container exits at once, but node-2 sends it requests for 3.5 more seconds. Each red mark is one that failed.
+      ko: 시간은 왼쪽에서 오른쪽으로 흐르고, 점선이 파드를 삭제한 시점입니다. 컨테이너는 곧바로 종료되지만 node-2는 3.5초 동안 요청을 더 보냅니다. 빨간 표시 하나가 실패한 요청 하나입니다.
+    summary:
+      after: wait
+      en: With a wait of 5 seconds, the container is still running when node-2 sends its last request. None fail.
+      ko: 5초를 기다리면 node-2가 마지막 요청을 보낼 때도 컨테이너가 실행 중입니다. 실패한 요청이 없습니다.
+    sigkill:
+      en: The hook takes the first 10 of the 30 seconds. The app ignores SIGTERM for the other 20, and is then killed.
+      ko: 30초 중 처음 10초는 훅이 씁니다. 앱은 나머지 20초 동안 SIGTERM을 무시하다가 강제 종료됩니다.
+    finalizer:
+      en: The container exited long ago. Only the Pod object is left, and it waits for its finalizer.
+      ko: 컨테이너는 이미 종료되었습니다. 파드 오브젝트만 남아 파이널라이저를 기다립니다.
+  reworded:
+    en:
+      "This is one of the shop's two pods. Its Service lists it in an": A shop runs in two pods. Its Service (the shop's stable address) lists them in an
+      "requests to the pod.\n\nYou're about to delete it.": "requests to the pods.\n\nSuppose that we delete one."
+      "Watch the container and the last lane, where each mark is one request.": "We delete one pod while users keep sending requests:"
+      "The lesson delays node-2's updates": We delay node-2's updates
+      "Each time you move the slider, the lesson starts a trial pod with that wait, and deletes it. Find a wait that closes the gap.": This goes under the container, next to `image`. Two seconds would still be too short for node-2, so we try a pod that waits for five. Nothing tells a pod when every node is done, so leave a margin.
+      "This one doesn't exist, so go ahead:": "This one doesn't exist, so we remove the finalizer ourselves:"
+      "Now node-2 is even slower, and the shop has a shorter grace period.": Now node-2 takes about 7 seconds, and the shop has a grace period of 5.
+    ko:
+      "쇼핑몰의 파드 2개 중 하나입니다. 서비스는 이 파드를": 쇼핑몰이 파드 2개에서 실행 중입니다. 서비스(쇼핑몰의 고정 주소)는 이 파드들을
+      "이 파드를 삭제하면 무엇이": 파드 하나를 삭제하면 무엇이
+      "## 파드를 삭제하세요": "## 파드 삭제하기"
+      "컨테이너와 맨 아래 줄을 지켜보세요. 표시 하나가 요청 하나입니다.": 사용자가 요청을 보내는 동안 파드 하나를 삭제합니다.
+      "이 레슨은 node-2의 갱신을 3.5초 늦춥니다.": 여기서는 node-2의 갱신을 3.5초 늦췄습니다.
+      "## 조금 더 응답하게 하세요": "## 조금 더 응답하게 하기"
+      "슬라이더를 움직일 때마다 그 대기 시간으로 시험용 파드를 시작했다가 삭제합니다. 틈을 메우는 대기 시간을 찾으세요.": 이 설정은 컨테이너의 `image`와 같은 깊이에 넣습니다. node-2에는 2초도 짧으므로 5초를 기다리는 파드로 시험합니다. 파드는 모든 노드가 언제 갱신되는지 알 수 없으므로 여유를 두어야 합니다.
+      "존재하지 않으니 직접 지우세요.": 존재하지 않으므로 직접 지웁니다.
+      "이제 node-2는 더 느리고 쇼핑몰의 유예 기간은 짧아졌습니다.": 이제 node-2는 갱신에 약 7초가 걸리고, 쇼핑몰의 유예 기간은 5초입니다.
+
 jobs:
   lead:
     en: "**A Job runs pods until their work is done, and a CronJob creates Jobs on a schedule.** Use them for work that ends, such as a report or a backup. A Job retries a failed pod a limited number of times, and then gives up."

@@ -48,8 +48,10 @@ const invalidMatches = (pattern: RegExp, isValid: (match: string) => boolean): s
   );
 
 test('every link in a Markdown page points to an existing file and heading', () => {
+  const isLesson = (anchor = '') => pages.some((page) => page.endsWith(`-${/^lesson=(.+)/.exec(anchor)?.[1]}.md`));
   const broken = pages.flatMap((page) =>
     linksOf(page)
+      .filter(({ anchor }) => !(page.startsWith('lessons/') && isLesson(anchor)))
       .filter(({ target, anchor }) => !exists(target) || (anchor && !anchorsOf(read(target)).includes(anchor)))
       .map(({ text }) => `${page}: ${text}`),
   );

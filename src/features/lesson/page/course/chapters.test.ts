@@ -5,7 +5,7 @@ import { BUILDS_ON, HOUR } from './paths.ts';
 
 const finished = (...ids: string[]) => Object.fromEntries(ids.map((id) => [id, { right: 0, of: 0 }]));
 const path = [hour, ...chapters].flatMap(({ entries }) => entries);
-const workloads = ['multi-container', 'probes', 'jobs'];
+const workloads = ['multi-container', 'probes', 'pod-stops', 'jobs'];
 
 test('each lesson is listed once, and each chapter before the outages ends with a challenge of its own', () => {
   expect(hour.entries.map(({ id }) => id)).toEqual(HOUR);
@@ -54,7 +54,7 @@ test('Continue leads through the hour, or follows the topic that was finished la
   expect(entryToContinue({})?.id).toBe('the-house');
   expect(entryToContinue(finished('the-house', 'say-it-once'))?.id).toBe('first-manifest');
   expect(entryToContinue(finished(...HOUR))?.id).toBe('api-server');
-  expect(entryToContinue(finished('node-dies', 'probes', 'lost-label', 'own:web'))?.id).toBe('jobs');
+  expect(entryToContinue(finished('node-dies', 'probes', 'lost-label', 'own:web'))?.id).toBe('pod-stops');
   expect(entryToContinue(finished('whole-cluster', 'stuck-drain'))?.id).toBe('outage-probes');
   expect(entryToContinue(finished('outage-webhook'))?.id).toBe('the-house');
   expect(entryToContinue(finished(...catalog.map(({ id }) => id)))).toBeUndefined();
