@@ -92,7 +92,7 @@ function rulesOf(snapshot: Snapshot, node: string, service: string, path: Path |
     heading: `${protocol} ${clusterIP}:${port}`,
     part: `network/rules-${node}`,
   } as const;
-  return trimmed({ ...table, ...about, rows, ...(isMissed && { warning: t('rules.none') }) }, 3);
+  return trimmed({ ...table, ...about, rows: isMissed ? [{ text: t('rules.none'), tone: 'bad' }] : rows }, 3);
 }
 
 /** Draws a node's pods, each with its link to the line at the left. Returns their ends by address. */
@@ -178,7 +178,7 @@ function draw(sheet: Sheet, snapshot: Snapshot, all: readonly NodeFacts[], path:
   drawTitle(sheet, path);
   const bridgeY = PODS_TOP + POD_PITCH * Math.max(1, ...nodes.map(({ pods }) => pods.length));
   const bottom = bridgeY + BRIDGE_HEIGHT + 2 + Math.max(...nodes.map(({ tables }) => heightOf(tables)));
-  const [wireY, right] = [bottom + 14, nodes.length * (width + GAP) - GAP];
+  const [wireY, right] = [bottom + 10, nodes.length * (width + GAP) - GAP];
   const ends = nodes.flatMap((facts, at) => {
     const [{ node, range }, x] = [facts, at * (width + GAP)];
     const inner = { x: x + 2 * GUTTER, y: PODS_TOP, width: width - 2 * GUTTER - 4, height: 0 };

@@ -127,7 +127,8 @@ function signalUsOf({ messages }: Snapshot, pod: ObjectRecord, spec: ContainerSp
   // A call doesn't name its container, so among several it's the last one before this container's exit.
   if (specsOf(pod).length > 1 && (isTimed || exitUs === Infinity)) return dueUs;
   const calls = messages.between(grace.fromUs - 1, Math.min(exitUs, grace.toUs + SECOND_US));
-  return calls.findLast(({ method, about }) => method === 'StopContainer' && about === keyOf(pod))?.sentUs ?? dueUs;
+  const own = calls.filter(({ from, about }) => from.endsWith('/kubelet') && about === keyOf(pod));
+  return own.findLast(({ method }) => method === 'StopContainer')?.sentUs ?? dueUs;
 }
 
 function killOf(

@@ -60,7 +60,9 @@ export function changedObjects(changes: readonly (Change | WireChange)[]): Chang
     const { kind, metadata, type } = (to ?? from)!;
     // Helm's record of a release is compressed, and the release's objects show the change.
     if (type === 'helm.sh/release.v1') continue;
-    if (!objects.has(change.key) && from?.metadata.deletionTimestamp) wereTerminating.add(change.key);
+    // An object with a finalizer goes when that is removed, and not by force.
+    const isForceable = from?.metadata.deletionTimestamp && !from.metadata.finalizers?.length;
+    if (!objects.has(change.key) && isForceable) wereTerminating.add(change.key);
     const original = from && editable(from);
     const { before, after } = objects.get(change.key) ?? { before: original, after: original };
     objects.set(change.key, {
