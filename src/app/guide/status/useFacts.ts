@@ -6,6 +6,7 @@ import { useStageValue } from '../../kit/steps/useShownAction.ts';
 import { shownTrips, travelUs } from '../../kit/steps/travelers.ts';
 import { isPast, store, type PlaybackState, type Store } from '../../state/index.ts';
 import { useThrottled } from '../../ui/index.ts';
+import { stoppedEarly } from './steps/results.ts';
 import { useCourses } from './challenge.ts';
 import { readFacts, type StatusFacts } from './facts.ts';
 import { lastRetry, retryIn } from './retry.ts';
@@ -27,7 +28,8 @@ export function useFacts(exploring: boolean): StatusFacts {
   // A click gets its answer at once, and a step appears in the list together with its number on the stage.
   const moment = useStageValue(momentOf);
   const setup = useBareStep();
-  const hasCourses = useCourses(retryIn(store()) !== undefined);
+  const offersLesson = retryIn(store()) !== undefined || [...store().world.tables.actions.values()].some(stoppedEarly);
+  const hasCourses = useCourses(offersLesson);
   const namespace = useStore(store().world.filter.state);
   const retry = useStore(lastRetry);
   return useMemo(() => {

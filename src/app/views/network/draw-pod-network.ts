@@ -146,7 +146,7 @@ function drawPath(sheet: Sheet, path: Path, ends: ReadonlyMap<string, End>, rule
   if (!from || from === to) return;
   const isLocal = !path.to || to?.lineX === from.lineX;
   const turnY = !isLocal ? wireY : to && !path.isRewritten ? to.y : rulesY;
-  const end = to ? [...down(to.lineX, turnY, to.y), to] : across(turnY, from.lineX + (isLocal ? 0 : 40));
+  const end = to ? [...down(to.lineX, turnY, to.y), to] : across(turnY, from.lineX + (isLocal ? 2 : 40));
   sheet.line([from, ...down(from.lineX, from.y, turnY), ...end], { ...ARROW, strokeWidth: 3, arrow: !!to });
   if (outcomeOf(path.request).tone === 'bad') drawMark(sheet, to ? { x: to.lineX + 2, y: to.y } : end[0]!, 'bad');
 }
@@ -157,7 +157,13 @@ function keep<T>(items: readonly T[], count: number, matters: (item: T) => boole
   return items.filter((item) => kept.includes(item));
 }
 
-function draw(sheet: Sheet, snapshot: Snapshot, all: readonly NodeFacts[], path: Path | undefined, most: number): void {
+function draw(
+  sheet: Sheet,
+  snapshot: Snapshot,
+  all: readonly NodeFacts[],
+  path: Path | undefined,
+  most: Record<'pods' | 'tables', number>,
+): void {
   const t = translate('networkView');
   const { world, subjects, shown = [] } = snapshot;
   const hasPath = ({ range }: NodeFacts): boolean => isInRange(path?.from, range) || isInRange(path?.to, range);
@@ -165,14 +171,15 @@ function draw(sheet: Sheet, snapshot: Snapshot, all: readonly NodeFacts[], path:
   const width = Math.min(420, (sheet.room.width + GAP) / kept.length - GAP);
   const service = subjects.find((key) => key.startsWith('services/') && world.object(key));
   const nodes = kept.map((one) => {
-    const pods = keep(one.pods, most, (pod) => [path?.from, path?.to].includes(ipOfPod(pod)));
+    const pods = keep(one.pods, most.pods, (pod) => [path?.from, path?.to].includes(ipOfPod(pod)));
     const own = isInRange(path?.from, one.range) ? path : undefined;
     const tables = service ? [rulesOf(snapshot, one.node, service, own)] : [];
     // A lesson brings in the routes with its first packet.
     if (path || service || shown.length === 0)
       tables.push(routesOf(one.node, all, hasPath(one) ? path?.to : undefined, width > WIDE ? '→ ' : ''));
     sheet.omit('pods', one.pods.length - pods.length);
-    return { ...one, pods, tables };
+    sheet.omit('details', tables.length - most.tables);
+    return { ...one, pods, tables: tables.slice(0, most.tables) };
   });
   sheet.omit('nodes', all.length - nodes.length);
   drawTitle(sheet, path);
@@ -213,8 +220,9 @@ export function podNetworkFigure(snapshot: Snapshot, recent: readonly FollowedRe
   if (nodes.length === 0) return undefined;
   const path = pathOf(snapshot, recent);
   const counts = { least: 2, most: Math.max(2, ...nodes.map((one) => one.pods.length)) };
-  return {
-    subject: POD_NETWORK,
-    levels: [{ counts, draw: onSheet((sheet, count) => draw(sheet, snapshot, nodes, path, count)) }],
-  };
+  const levels = [2, 1, 0].map((tables) => ({
+    counts,
+    draw: onSheet((sheet, count) => draw(sheet, snapshot, nodes, path, { pods: count, tables })),
+  }));
+  return { subject: POD_NETWORK, levels };
 }

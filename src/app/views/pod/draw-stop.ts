@@ -107,7 +107,9 @@ function drawRow(chart: TimeChart, { bars, signals = [] }: Row, lane: Lane, colo
     return texts.slice(0, 1).map((text) => timeOf(fromUs) + text);
   });
   const bottom = lane.y + lane.height;
-  for (const [atUs, name] of signals.filter(([us]) => us <= nowUs && chart.has(us))) {
+  const sent = signals.filter(([us]) => us <= nowUs && chart.has(us));
+  for (const [atUs] of sent) chart.claim({ x: chart.x(atUs) - 1, y: bottom, width: 2, height: TEXT_HEIGHT });
+  for (const [atUs, name] of sent) {
     const [x, paint] = [chart.x(atUs), name === 'SIGKILL' ? 'bad' : 'wait'] as const;
     const look = { y: bottom + 1, bold: true, paint };
     chart.guide(down(x, bottom + TEXT_HEIGHT - 2, bottom), { stroke: paint, strokeWidth: 2, arrow: true });

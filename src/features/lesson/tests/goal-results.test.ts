@@ -135,6 +135,8 @@ test('removing a terminating object is a forced deletion, unless the learner cre
   expect(changesIn(terminating, terminating, null)).toEqual(['forced']);
   expect(changesIn(terminating, terminating)).toEqual([]);
   expect(changesIn(running, terminating, null)).toEqual(['deleted']);
+  const held = { object: { kind: 'Pod', metadata: { ...terminating!.object.metadata, finalizers: ['a'] } } };
+  expect(changesIn(held, null)).toEqual(['deleted']);
   expect(changesIn(null, running, terminating, null)).toEqual([]);
 });
 
