@@ -40,8 +40,8 @@ pod-network:
     ko: "**파드마다 자기 IP 주소가 있고, 어느 노드에 있는 파드와도 그 주소로 통신할 수 있습니다.** 주소를 나눠 주고 패킷을 전달하는 일은 네트워크 플러그인이 맡습니다. 서비스의 주소는 포트별 규칙에만 있어서 대개 ping에 응답하지 않습니다."
   figures:
     routes:
-      en: The blue line is the ping. On each node, the highlighted route is the one that matches its destination.
-      ko: 파란 선이 ping의 경로입니다. 각 노드에서 강조된 줄이 목적지와 일치한 라우트입니다.
+      en: The blue line is the ping, and under it are its source and destination. On each node, the highlighted route is the one that matches its destination.
+      ko: 파란 선이 ping의 경로이고, 그 아래는 출발지와 목적지입니다. 각 노드에서 강조된 줄이 목적지와 일치한 라우트입니다.
     inside:
       after: ranges
       en: Each pod's address starts like its node's range. The address next to a node's name is the node's own.
@@ -54,16 +54,18 @@ pod-network:
       ko: 80번 포트로 가는 요청은 규칙과 일치해 목적지가 파드의 주소로 바뀝니다. 나머지는 라우트가 맡습니다.
   reworded:
     en:
-      "Scale `blog` to three replicas, and compare their addresses with the ranges.": "Our cluster has two nodes, with the pods `client` and `shop`. We add three `blog` pods."
+      "Scale `blog` to three replicas, and watch which addresses they get.": "Our cluster has two nodes, with the pods `client` and `shop`. We add three `blog` pods."
       "See what the pod `client` knows about the network:": "These commands show the address and the routes of the pod `client`:"
       "From `client`, request the Service's page with `curl`, in the terminal.": |-
-        `curl` connects to TCP port 80, and gets the shop's page:
+        `curl` connects to TCP port 80, so this request succeeds:
 
         ```sh
         kubectl exec client -- curl -s 10.96.0.80
         ```
+      "It loops until `shop` answers a ping, so it never finishes.": It runs `until ping -c 1 shop; do sleep 2; done`, so it never finishes.
     ko:
-      "`blog`의 레플리카를 3개로 늘리고 주소를 대역과 비교하세요.": 이 클러스터에는 노드 2개와 파드 `client`, `shop`이 있습니다. 여기에 `blog` 파드 3개를 추가합니다.
+      "`shop`이 ping에 응답할 때까지 반복하므로": "`until ping -c 1 shop; do sleep 2; done`을 실행하므로"
+      "`blog`의 레플리카를 3개로 늘리고 어떤 주소를 받는지 보세요.": 이 클러스터에는 노드 2개와 파드 `client`, `shop`이 있습니다. 여기에 `blog` 파드 3개를 추가합니다.
       "## 파드 안에서 살펴보세요": "## 파드 안에서 살펴보기"
       "파드 `client`의 주소와 라우트를 조회하세요.": 다음 명령은 파드 `client`의 주소와 라우트를 보여 줍니다.
       "## 파드에 ping을 보내세요": "## 파드에 ping 보내기"

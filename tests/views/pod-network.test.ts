@@ -4,7 +4,7 @@ import { snapshotOf } from '../../src/app/views/drawing/snapshot.ts';
 import { podNetworkFigure } from '../../src/app/views/network/draw-pod-network.ts';
 import { networkTexts } from '../../src/app/views/network/text/index.ts';
 import { workers } from '../../src/protocol/index.ts';
-import { fitEverywhere, itemsOf } from '../harness/drawing.ts';
+import { fitEverywhere, itemsOf, textsOf } from '../harness/drawing.ts';
 import { followedFigure, followNow } from '../harness/network-view.ts';
 import { startCluster } from '../harness/random-cluster.ts';
 
@@ -35,7 +35,7 @@ async function send(command: string) {
     .find(({ arrow }) => arrow)
     ?.points.at(-1);
   const reached = itemsOf(drawing, 'pod').find(({ x }) => x === end?.x)?.name;
-  return { title: drawing.sentences[0], reached, sentences: drawing.sentences };
+  return { title: drawing.sentences[0], reached, sentences: drawing.sentences, texts: textsOf(drawing) };
 }
 
 test("the routes follow from the nodes' pod ranges", async () => {
@@ -58,11 +58,15 @@ test("a pod answers a ping, and the request's own picture doesn't call that a re
 test('a ping to a Service matches no rule, and a request to its port reaches the pod', async () => {
   const ping = await send('ping -c 1 10.96.0.80');
   expect(ping).toMatchObject({ title: 'ping 10.96.0.80 from client: No reply.', reached: undefined });
-  expect(ping.sentences).toContain('Rules on node-1 (kube-proxy): TCP 10.96.0.80:80, No matching rule.');
+  expect(ping.texts).toContain('No rule matches');
   expect(await send('curl 10.96.0.80')).toMatchObject({
     title: 'GET 10.96.0.80/ from client: HTTP 200.',
     reached: 'shop',
   });
+});
+
+test("the bridge's own address says that it isn't simulated", async () => {
+  expect((await send(`ping -c 1 ${shopIp.replace(/\d+$/, '1')}`)).title).toContain('Not simulated');
 });
 
 test('a Service without pods rejects a request at its rule', async () => {

@@ -40,11 +40,11 @@ test('requests fail from the exit until a slow node has new rules, and the pictu
   await run({ type: 'fault', fault: 'slow', target: 'node-2/kube-proxy', extraMs: 3000 });
   await run({ type: 'traffic', service: 'default/shop', requestsPerSecond: 20 });
   const { lanes } = await stop('quick', pod('quick', 'image: nginx', served), 15);
-  expect(lanes['node-1’s rules']).toBe('Send requests here, 0 s: Updated');
-  expect(lanes['node-2’s rules']).toBe('Send requests here, 0 s: Still send requests here, 3 s: Updated');
+  expect(lanes['node-1’s rules']).toBe('Send requests here; 0 s: Updated');
+  expect(lanes['node-2’s rules']).toBe('Send requests here; 0 s: Still send requests here; 3 s: Updated');
   const failed = store.tallies.between(0, Infinity).reduce((total, one) => total + one.failed, 0);
   expect(failed).toBeGreaterThan(0);
-  expect(lanes['Requests to it']).toBe(`${failed} failed`);
+  expect(lanes['Requests to it']).toBe(`${failed} failed at this pod`);
 });
 
 test('a hook that outlasts the slow node loses none, also after that node is quick again', async () => {
@@ -52,9 +52,9 @@ test('a hook that outlasts the slow node loses none, also after that node is qui
   await run({ type: 'fault', fault: 'heal', target: 'node-2/kube-proxy' });
   await wait(1);
   expect(lanesOf('patient').lanes).toMatchObject({
-    Container: expect.stringMatching(/0 s: preStop: still running, .*5 s: Exited with code 0, 5 s: SIGTERM$/),
-    EndpointSlice: 'Ready, 0 s: Terminating, 5 s: Removed',
-    'node-2’s rules': 'Send requests here, 3 s: Updated',
+    Container: expect.stringMatching(/0 s: preStop: still running; .*5 s: Exited with code 0; 5 s: SIGTERM$/),
+    EndpointSlice: 'Ready; 0 s: Terminating; 5.1 s: Removed',
+    'node-2’s rules': 'Send requests here; 3 s: Updated',
     'Requests to it': 'None failed',
   });
 });
@@ -80,7 +80,7 @@ test.each([
   const name = title.replaceAll(' ', '-');
   const manifest = pod(name, `${IGNORES_SIGTERM}, ${hook}`, { spec: 'terminationGracePeriodSeconds: 10,' });
   const { lanes } = await stop(name, manifest, 14);
-  expect(lanes['Container']).toContain(`${termS} s: SIGTERM, ${killS} s: SIGKILL`);
+  expect(lanes['Container']).toContain(`${termS} s: SIGTERM; ${killS} s: SIGKILL`);
 });
 
 test("a lesson's timeline doesn't announce SIGTERM while the hook runs", async () => {
@@ -92,7 +92,7 @@ test("a lesson's timeline doesn't announce SIGTERM while the hook runs", async (
 
 test('a finalizer holds the object after the container has exited', async () => {
   const { lanes } = await stop('held', pod('held', 'image: nginx', { metadata: 'finalizers: [a.example/b]' }), 40);
-  expect(lanes['Pod object']).toBe('In the API, 0 s: Terminating, 0 s: Held by the finalizer a.example/b');
+  expect(lanes['Pod object']).toBe('In the API; 0 s: Terminating; 0 s: Held by the finalizer a.example/b');
 });
 
 test('a pod on a node without power stays Terminating, and gets no signal', async () => {
@@ -102,6 +102,6 @@ test('a pod on a node without power stays Terminating, and gets no signal', asyn
   await kubectl('kubectl delete pod lost --wait=false');
   await wait(40);
   const { lanes } = lanesOf('lost');
-  expect(lanes['Pod object']).toBe('In the API, 0 s: Terminating');
-  expect(lanes['Container']).toBe('Running, Node has no power');
+  expect(lanes['Pod object']).toBe('In the API; 0 s: Terminating');
+  expect(lanes['Container']).toBe('Running; Node has no power');
 });

@@ -8,6 +8,8 @@ import { PlaceholderNote } from './PlaceholderNote.tsx';
 /** Returns the last network request that the latest command sent, or undefined if it sent none. */
 export function requestOf(records: readonly OutputRecord[]): number | undefined {
   const typed = records.findLastIndex(({ kind }) => kind === 'typed');
+  // A ping is simulated as a connection to port 0, so its story would be about a wrong port.
+  if (/(^|\s)ping\s+[-\w]/.test(records[typed]?.text ?? '')) return undefined;
   return records.slice(typed + 1).findLast(({ kind }) => kind === 'request')?.request;
 }
 

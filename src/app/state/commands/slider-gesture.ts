@@ -14,6 +14,8 @@ export interface SliderAction {
   commandOf(value: number): { readonly command: SimulationCommand; readonly code: string };
   /** The most virtual time that its effect needs. This time races. */
   readonly effectUs: number;
+  /** Leaves out the notice that confirms a gesture. */
+  readonly isQuiet?: boolean;
 }
 
 const sleep = (ms: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, ms));
@@ -47,7 +49,8 @@ export class SliderGesture {
     store.playback.setState({ sliding: true });
     try {
       const code = await this.follow(action);
-      if (code !== undefined && !listsActions(store)) store.tell({ tone: 'done', key: 'done', params: {}, code });
+      if (code !== undefined && !action.isQuiet && !listsActions(store))
+        store.tell({ tone: 'done', key: 'done', params: {}, code });
     } finally {
       this.value.setState(undefined, true);
       store.playback.setState({ sliding: false });

@@ -1,7 +1,8 @@
 // How pods reach each other: each node's range of pod addresses, its pods and routes, and the path of one packet.
 import type { FollowedRequest, ObjectRecord } from '../../../protocol/index.ts';
 import { endpointsOf, portsOf } from '../../../read-cluster/endpoints.ts';
-import { isInKubeSystem, keyOf, nameIn, shownOf } from '../../../read-cluster/objects.ts';
+import { nodeAddress } from '../../../read-cluster/nodes.ts';
+import { isInKubeSystem, keyOf, nameIn, objectsOf, shownOf } from '../../../read-cluster/objects.ts';
 import { topOwnerKeyOf } from '../../../read-cluster/owners.ts';
 import { nameParts } from '../../../read-cluster/pod-names.ts';
 import { isActive, nodeNameOf } from '../../../read-cluster/pods.ts';
@@ -16,7 +17,7 @@ import { drawMark, drawNodeFrame } from './draw-station.ts';
 import { drawTable, tableHeight, trimmed } from './draw-table.ts';
 import type { Row, Table } from './model.ts';
 import { nodeRules } from './node-rules.ts';
-import { outcomeOf, senderOf, titleOf } from './requests.ts';
+import { outcomeOf, senderOf, titleOf, type Outcome } from './requests.ts';
 
 export const POD_NETWORK = 'pod-network';
 const [GAP, GUTTER, LEAST_WIDTH, WIDE] = [8, 9, 170, 240];
@@ -29,6 +30,7 @@ interface NodeFacts {
   readonly node: string;
   /** Its `spec.podCIDR`, which is a /24 here. */
   readonly range: string;
+  readonly address: string | undefined;
   readonly pods: readonly ObjectRecord[];
 }
 
@@ -38,16 +40,18 @@ interface Path {
   readonly from: string;
   readonly to: string | undefined;
   readonly isRewritten: boolean;
+  readonly outcome: Outcome;
 }
 
 const heightOf = (tables: readonly Table[]): number => sum(tables.map((one) => tableHeight(one) + 4));
 const ipOfPod = ({ object }: ObjectRecord): string => object['status']?.podIP ?? '';
 const prefixOf = (address: string): string => address.replace(/[^.]+$/, '');
+const bridgeOf = (range: string): string => `${prefixOf(range)}1`;
 const isInRange = (ip: string | undefined, range: string): boolean => !!ip && prefixOf(ip) === prefixOf(range);
 
 /** The latest request that the user sent from a pod in this step, or that a pod which the step names has sent. */
 function pathOf(snapshot: Snapshot, recent: readonly FollowedRequest[]): Path | undefined {
-  const { world, subjects, stepFromUs = 0, explainsFromUs = stepFromUs } = snapshot;
+  const { world, subjects, period, stepFromUs = period?.fromUs ?? 0, explainsFromUs = stepFromUs } = snapshot;
   const [request] = recent
     .filter(({ by, packet, isCommand }) => {
       const pod = by.startsWith('pods/') ? world.object(by) : undefined;
@@ -59,7 +63,11 @@ function pathOf(snapshot: Snapshot, recent: readonly FollowedRequest[]): Path | 
   const { asked, hops } = request.packet!;
   const { chosen, rule, stopped } = hops[0] ?? {};
   const to = stopped || (rule && !chosen) ? undefined : ipOf(chosen ?? asked);
-  return { request, from: ipOfPod(world.object(request.by)!), to, isRewritten: !!chosen };
+  const isBridge = objectsOf(world, 'nodes').some(({ object }) => to === bridgeOf(object['spec']?.podCIDR ?? ''));
+  const outcome = isBridge
+    ? { tone: 'done' as const, label: translate('networkView')('pods.unsimulated') }
+    : outcomeOf(request);
+  return { request, from: ipOfPod(world.object(request.by)!), to, isRewritten: !!chosen, outcome };
 }
 
 /** The simulated nodes have no route table. These are the routes that follow from their ranges. */
@@ -68,7 +76,7 @@ function routesOf(own: string, nodes: readonly NodeFacts[], to: string | undefin
   const rows = nodes.map(({ node, range }): Row => {
     return { text: range, note: arrow + (node === own ? t('pods.bridge') : node), isMarked: isInRange(to, range) };
   });
-  const isMarked = to !== undefined && !rows.some((row) => row.isMarked);
+  const isMarked = to !== undefined && !nodes.some(({ range, address }) => isInRange(to, range) || to === address);
   rows.push({ text: 'default', note: arrow + t('pods.outside'), isMarked });
   const about = { name: t('pods.routesOn', { node: own }), explanation: t('pods.diagram') };
   return trimmed({ kind: 'routes', title: t('pods.routes'), note: t('pods.byPlugin'), rows, ...about }, 5);
@@ -92,7 +100,7 @@ function rulesOf(snapshot: Snapshot, node: string, service: string, path: Path |
     heading: `${protocol} ${clusterIP}:${port}`,
     part: `network/rules-${node}`,
   } as const;
-  return trimmed({ ...table, ...about, rows: isMissed ? [{ text: t('rules.none'), tone: 'bad' }] : rows }, 3);
+  return trimmed({ ...table, ...about, rows, ...(isMissed && { title: t('pods.noMatch') }) }, 3);
 }
 
 /** Draws a node's pods, each with its link to the line at the left. Returns their ends by address. */
@@ -117,7 +125,7 @@ function drawPods(sheet: Sheet, { world }: Snapshot, { node, pods }: NodeFacts, 
 function drawTitle(sheet: Sheet, path: Path | undefined): void {
   const t = translate('networkView');
   const { width } = sheet.room;
-  const outcome = path && outcomeOf(path.request);
+  const outcome = path?.outcome;
   const title = path ? t('pods.packet', { what: titleOf(path.request), who: senderOf(path.request) }) : t('pods.title');
   const maxWidth = width - (outcome ? badgeWidth(sheet, outcome.label, outcome.tone) + GAP : 0);
   const box = sheet.text(title, { x: 0, y: 1, bold: true, maxWidth });
@@ -128,27 +136,41 @@ function drawTitle(sheet: Sheet, path: Path | undefined): void {
 /** Draws what is under a node's pods: its bridge, and then its tables. */
 function drawKernel(sheet: Sheet, { node, range }: NodeFacts, tables: readonly Table[], box: Rect): void {
   const t = translate('networkView');
-  const bridge = { ...box, width: Math.min(170, box.width), height: BRIDGE_HEIGHT - 4 };
+  // The node's line runs through the bridge.
+  const bridge = {
+    x: box.x - GUTTER - 6,
+    y: box.y,
+    width: Math.min(190, box.width + GUTTER + 6),
+    height: BRIDGE_HEIGHT - 4,
+  };
   sheet.thing({ ...bridge, name: t('pods.bridgeOn', { node }), description: t('pods.bridgeHelp') }, () => {
-    sheet.line(across(box.y + 10, box.x - GUTTER, box.x));
-    sheet.shape('pill', bridge, { fill: 'well', stroke: 'edge-strong' });
-    sheet.text(`${t('pods.bridge')} ${prefixOf(range)}1`, { x: box.x + 9, y: box.y + 2, ...CODE });
+    sheet.shape('box', bridge, { fill: 'well', stroke: 'edge-strong', radius: 6 });
+    sheet.text(`${t('pods.bridge')} ${bridgeOf(range)}`, { x: box.x + 8, y: box.y + 2, ...CODE });
   });
   tables.forEach((table, at) => {
     const y = box.y + BRIDGE_HEIGHT + heightOf(tables.slice(0, at));
+    sheet.line(across(y + 12, box.x - GUTTER, box.x), { stroke: 'wire', strokeWidth: 2 });
     drawTable(sheet, table, { ...box, y, height: tableHeight(table) });
   });
 }
 
-/** A packet that no pod's address matches is drawn as far as the rules that stopped it, or else the nodes' network. */
+/** `ends` has the pods' and nodes' addresses, and each range's bridge. Any other packet ends on the nodes' network. */
 function drawPath(sheet: Sheet, path: Path, ends: ReadonlyMap<string, End>, rulesY: number, wireY: number): void {
-  const [from, to] = [ends.get(path.from), ends.get(path.to ?? '')];
+  const [from, to] = [ends.get(path.from), ends.get(path.to ?? '') ?? ends.get(bridgeOf(path.to ?? ''))];
   if (!from || from === to) return;
   const isLocal = !path.to || to?.lineX === from.lineX;
   const turnY = !isLocal ? wireY : to && !path.isRewritten ? to.y : rulesY;
-  const end = to ? [...down(to.lineX, turnY, to.y), to] : across(turnY, from.lineX + (isLocal ? 2 : 40));
-  sheet.line([from, ...down(from.lineX, from.y, turnY), ...end], { ...ARROW, strokeWidth: 3, arrow: !!to });
-  if (outcomeOf(path.request).tone === 'bad') drawMark(sheet, to ? { x: to.lineX + 2, y: to.y } : end[0]!, 'bad');
+  const end = to ? [...down(to.lineX, turnY, to.y), to] : across(turnY, from.lineX + (isLocal ? 2 : 30));
+  sheet.line([from, ...down(from.lineX, from.y, turnY), ...end], {
+    ...ARROW,
+    strokeWidth: 3,
+    arrow: !!to && to.x > to.lineX,
+  });
+  if (path.outcome.tone === 'bad') drawMark(sheet, to ? { x: to.lineX + 2, y: to.y } : end[0]!, 'bad');
+  if (isLocal) return;
+  const addresses = `${ipOf(path.request.packet!.hops.at(-1)?.source ?? path.from)} → ${path.to}`;
+  sheet.text(addresses, { x: 52, y: wireY + 3, ...CODE, paint: 'accent' });
+  sheet.say(addresses);
 }
 
 /** The first `count` items in their own order, if those that `matters` come first. */
@@ -194,7 +216,12 @@ function draw(
     sheet.say(`${node}: ${t('pods.range', { range })}.`);
     sheet.line(down(x + GUTTER, PODS_TOP + 16, wireY), { stroke: 'wire', strokeWidth: 2 });
     drawKernel(sheet, facts, facts.tables, { ...inner, y: bridgeY });
-    return drawPods(sheet, snapshot, facts, inner);
+    const onLine = (y: number): End => ({ x: x + GUTTER, y, lineX: x + GUTTER });
+    const own: [string, End][] = [
+      [bridgeOf(range), onLine(bridgeY + 10)],
+      [facts.address ?? node, onLine(bottom - 8)],
+    ];
+    return [...own, ...drawPods(sheet, snapshot, facts, inner)];
   });
   sheet.line(across(wireY, 0, right), { stroke: 'wire', strokeWidth: 3 });
   sheet.text(t('pods.network'), { x: right, y: wireY + 3, align: 'end', ...NOTE });
@@ -212,6 +239,7 @@ export function podNetworkFigure(snapshot: Snapshot, recent: readonly FollowedRe
     const [node, record] = [nameIn(key), world.object(key)!];
     const facts = {
       node,
+      address: nodeAddress(record),
       range: String(record.object['spec']?.podCIDR ?? ''),
       pods: pods.filter((pod) => nodeNameOf(pod) === node),
     };

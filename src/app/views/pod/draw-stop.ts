@@ -1,7 +1,7 @@
 // How a pod stops: one lane for each thing that reacts to its deletion, on a time axis that counts from there.
 import type { StagePart } from '../../../protocol/teaching/stage-names.ts';
 import { SECOND_US } from '../../../protocol/time.ts';
-import { translate } from '../../i18n/index.ts';
+import { formatSpan, translate } from '../../i18n/index.ts';
 import { clamp, sum } from '../../kit/look/geometry.ts';
 import { versionOf } from '../../kit/look/workload-colors.ts';
 import type { Paint, Rect } from '../drawing/model.ts';
@@ -24,8 +24,9 @@ interface Row {
 }
 
 /** The axis grows in these steps, in seconds after the deletion, so that stops of a similar length can be compared. */
-const SPANS = [10, 15, 24, 36, 60, 120, 300, 900, 3_600, 86_400];
+const SPANS = [10, 15, 24, 40, 60, 120, 300, 900, 3_600, 86_400];
 const [TEXT_HEIGHT, GAP, REQUEST_PITCH] = [18, 4, 4];
+const HELD_US = 50 * SECOND_US;
 const EXIT_KILLED = 137;
 
 function podRow({ isGone, endUs }: PodFacts, { deletedUs = Infinity, finalizers }: StopFacts, exitUs: number): Row {
@@ -59,11 +60,11 @@ function containerRow(container: ContainerFacts, { deletedUs = Infinity }: StopF
     isHook ? [stopUs, 'active', t('stop.hook'), 'preStop'] : [stopUs, 'wait', t('phase.stopping')],
     [signalUs, 'wait', t('stop.signaled'), t('phase.running')],
   ];
-  const code = last?.exit?.code;
+  const [code, verb] = [last?.exit?.code, isKilled ? 'killed' : 'exited'] as const;
   const end: Bar =
     outage?.state === 'noPower'
       ? [outage.fromUs, 'over', t('phase.noPower')]
-      : [exitUs, 'over', ...(last ? [t(isKilled ? 'stop.killed' : 'stop.exitCode', { code }), t('stop.exited')] : [])];
+      : [exitUs, 'over', ...(last ? [t(`stop.${verb}Code`, { code }), t(`stop.${verb}`)] : [])];
   const signals = [[signalUs, 'SIGTERM'] as const, [isKilled ? exitUs : Infinity, 'SIGKILL'] as const];
   return {
     titles: isAlone ? [t('stop.container')] : [t('container', { name: spec.name }), spec.name],
@@ -93,9 +94,12 @@ function endpointRows({ changes, rules }: EndpointFacts, exitUs: number, mostNod
 }
 
 /** Returns what it drew, in words. */
-function drawRow(chart: TimeChart, { bars, signals = [] }: Row, lane: Lane, color: Paint): string[] {
+function drawRow(chart: TimeChart, { bars, signals }: Row, lane: Lane, color: Paint): string[] {
   const { nowUs, range } = chart;
-  const timeOf = (us: number): string => (us < range.originUs! ? '' : `${secondsText(us - range.originUs!)}: `);
+  const timeOf = (us: number): string =>
+    us < range.originUs! ? '' : `${formatSpan(Math.round((us - range.originUs!) / 100_000) * 100_000)}: `;
+  // A bar that is too short for its text hands it on to the next one. A container's are told by its signals.
+  let unsaid: string | undefined;
   const words = bars.flatMap(([fromUs, look, ...texts], at) => {
     const toUs = Math.min(nowUs, bars[at + 1]?.[0] ?? nowUs);
     const box = fromUs < toUs && chart.boxOf({ fromUs, toUs }, lane);
@@ -103,11 +107,13 @@ function drawRow(chart: TimeChart, { bars, signals = [] }: Row, lane: Lane, colo
     const [fill, ink]: [Paint, Paint] =
       look === 'active' ? [color, 'on-color'] : look === 'over' ? ['done-soft', 'ink-soft'] : [`${look}-soft`, look];
     const stroke = look === 'wait' || look === 'bad' ? (`${look}-fill` as const) : fill;
-    chart.bar({ ...box, width: Math.max(1, box.width - 2) }, { fill, stroke, strokeWidth: 1 }, texts, ink);
+    const all = unsaid ? [`${unsaid} → ${texts[0]}`, ...texts] : texts;
+    const isSaid = chart.bar({ ...box, width: Math.max(1, box.width - 2) }, { fill, stroke, strokeWidth: 1 }, all, ink);
+    unsaid = isSaid || signals || look !== 'wait' ? undefined : texts.at(-1);
     return texts.slice(0, 1).map((text) => timeOf(fromUs) + text);
   });
   const bottom = lane.y + lane.height;
-  const sent = signals.filter(([us]) => us <= nowUs && chart.has(us));
+  const sent = (signals ?? []).filter(([us]) => us <= nowUs && chart.has(us));
   for (const [atUs] of sent) chart.claim({ x: chart.x(atUs) - 1, y: bottom, width: 2, height: TEXT_HEIGHT });
   for (const [atUs, name] of sent) {
     const [x, paint] = [chart.x(atUs), name === 'SIGKILL' ? 'bad' : 'wait'] as const;
@@ -138,12 +144,13 @@ function drawRequests(chart: TimeChart, { requests, rules }: EndpointFacts, exit
   }
   const count = sum(shown.map((one) => (one.hasFailed ? one.count : 0)));
   if (count === 0 && lastUs >= Math.min(exitUs, chart.nowUs)) return [];
-  const texts = [count > 0 ? t('stop.failed', { amount: count }) : t('stop.noneFailed')];
+  const texts =
+    count > 0 ? [t('stop.failedHere', { amount: count }), t('stop.failed', { amount: count })] : [t('stop.noneFailed')];
   const x = chart.x(Math.min(lastUs, chart.nowUs)) + 8;
   const look = { y: lane.y + lane.height / 2 - 8, bold: true, paint: count > 0 ? 'bad' : 'ok' } as const;
   if (!chart.label(texts, { ...look, x }))
     chart.label(texts, { ...look, x: chart.right, y: lane.y + lane.height, align: 'end' });
-  return texts;
+  return texts.slice(0, 1);
 }
 
 /** Marks the deletion and the end of the grace period above the lanes, and counts the seconds under them. */
@@ -173,14 +180,14 @@ function drawAxis(chart: TimeChart, { deletedUs, graceUs }: StopFacts, exitUs: n
 
 export function drawStop(sheet: Sheet, facts: PodFacts, stop: StopFacts, area: Rect, isNarrow: boolean): void {
   const t = translate('podView');
-  const { nowUs, endUs, pod } = facts;
+  const { nowUs, endUs, isGone, pod } = facts;
   const { deletedUs: originUs = nowUs, endpoint } = stop;
   const containers = facts.containers.filter(({ spec }) => spec.role === 'app' || spec.role === 'sidecar');
   const exitUs = Math.max(...containers.map(exitUsOf));
-  const lastUs = Math.max(
-    endUs,
-    ...(endpoint?.rules ?? []).map(({ updatedUs }) => (updatedUs < nowUs ? updatedUs : 0)),
-  );
+  // The axis stops growing for a pod that only a finalizer holds.
+  const isHeld = !isGone && stop.finalizers.length > 0;
+  const updatesUs = (endpoint?.rules ?? []).map(({ updatedUs }) => updatedUs).filter((us) => us < nowUs);
+  const lastUs = Math.max(isHeld ? Math.min(nowUs, Math.max(exitUs, originUs + HELD_US)) : endUs, ...updatesUs);
   const spanUs = (SPANS.find((seconds) => seconds * 0.9 * SECOND_US > lastUs - originUs) ?? SPANS.at(-1)!) * SECOND_US;
   const leadUs = stop.deletedUs === undefined ? spanUs : spanUs * 0.3;
   const range = { fromUs: originUs - leadUs, toUs: originUs - leadUs + 1.3 * spanUs, originUs };
@@ -208,7 +215,7 @@ export function drawStop(sheet: Sheet, facts: PodFacts, stop: StopFacts, area: R
       row.part === 'stop/requests'
         ? drawRequests(chart, endpoint!, exitUs, lane)
         : drawRow(chart, row, lane, `workload:${versionOf(pod)}`)
-    ).join(', ');
+    ).join('; ');
     sheet.text(titleOf(row), { x: 0, y: lane.y + height / 2 - 8, maxWidth: chart.left - 6, ...LABEL });
     const name = t('overTime', { name: row.titles[0] });
     sheet.thing({ ...lane, x: chart.left, width: chart.right - chart.left, name, description, part: row.part });

@@ -1,3 +1,4 @@
+import type { SimulationCommand } from '../../../protocol/index.ts';
 import { milliValue, parseQuantity } from '../../../simulation/apimachinery/quantity.ts';
 import { stepsOf } from '../../../yaml/index.ts';
 import { findObjects } from './conditions/objects.ts';
@@ -29,4 +30,11 @@ export function sliderCommand({ object, namespace, field, unit }: Slider, value:
   if (steps.join('.') === 'spec.replicas') return `kubectl scale ${object}${where} --replicas=${value}`;
   const patch = [{ op: 'add', path: `/${steps.join('/')}`, value: unit === undefined ? value : `${value}${unit}` }];
   return `kubectl patch ${object}${where} --type=json -p '${JSON.stringify(patch)}'`;
+}
+
+/** What moving a slider to a value does. `afterEach` needs a shell, so it gets a terminal of its own. */
+export function sliderMove(slider: Slider, value: number): SimulationCommand {
+  const line = sliderCommand(slider, value);
+  if (!slider.afterEach) return { type: 'kubectl', line };
+  return { type: 'terminal', terminal: 'slider', input: `${line} && ${slider.afterEach.trim()}\n` };
 }

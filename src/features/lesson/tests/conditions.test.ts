@@ -3,7 +3,7 @@ import { beforeAll, expect, test } from 'vitest';
 import { Learner } from '../logic/check/learner.ts';
 import { evaluate } from '../logic/conditions/evaluate.ts';
 import type { Test } from '../logic/schema.ts';
-import { sliderCommand, sliderValue } from '../logic/slider.ts';
+import { sliderCommand, sliderMove, sliderValue } from '../logic/slider.ts';
 import { lessonFrom, webLesson } from '../../../../tests/harness/lessons.ts';
 
 const lesson = lessonFrom(webLesson(['Start', 'id: start'], ['End']));
@@ -83,4 +83,12 @@ test('a slider reads and sets a quantity in its own unit', () => {
   expect(sliderValue(slider, own.cluster)).toBe(100);
   expect(own.perform(sliderCommand(slider, 1_000))?.exitCode).toBe(0);
   expect(sliderValue(slider, own.cluster)).toBe(1_000);
+});
+
+test("a slider's `afterEach` runs in a shell, after the change", () => {
+  const { cluster } = newLearner();
+  const afterEach = 'sleep 1 && kubectl get deployment web -o jsonpath={.spec.replicas}';
+  const slider = { label: 'Replicas', object: 'deployment/web', field: 'spec.replicas', min: 0, max: 9, afterEach };
+  const result = cluster.finish(cluster.execute(sliderMove(slider, 7)), 5_000_000);
+  expect(result).toMatchObject({ exitCode: 0, stdout: expect.stringMatching(/scaled\s+7\s*$/) });
 });

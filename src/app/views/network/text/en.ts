@@ -67,6 +67,8 @@ export const networkView = {
     bridgeOn: 'Bridge on {{node}}',
     bridgeHelp: 'A virtual switch that joins this node’s pods. It is also their gateway.',
     rules: 'Service rules',
+    noMatch: 'No rule matches',
+    unsimulated: 'Not simulated',
     routes: 'Routes (diagram)',
     routesOn: 'Routes on {{node}}',
     byPlugin: 'CNI plugin',

@@ -1,6 +1,6 @@
 import { useStore } from 'zustand';
 import type { Slider as SliderField } from '../../logic/schema.ts';
-import { rolloutCommand, sliderCommand, sliderValue } from '../../logic/slider.ts';
+import { rolloutCommand, sliderCommand, sliderMove, sliderValue } from '../../logic/slider.ts';
 import { CommandLine } from '../../../../app/guide/document/CommandLine.tsx';
 import { useSliderGesture } from '../../../../app/state/hooks/use-slider-gesture.ts';
 import { store } from '../../../../app/state/index.ts';
@@ -27,11 +27,8 @@ export function FieldSlider(props: FieldSliderProps) {
   const actual = useStore(store().playback, () => sliderValue(slider, viewOf(store())));
   const { dragged, move, hold } = useSliderGesture({
     effectUs,
-    commandOf: (chosen) => {
-      const code = sliderCommand(slider, chosen);
-      const line = slider.afterEach ? `${code} && ${slider.afterEach}` : code;
-      return { command: { type: 'kubectl', line }, code };
-    },
+    isQuiet: slider.afterEach !== undefined,
+    commandOf: (chosen) => ({ command: sliderMove(slider, chosen), code: sliderCommand(slider, chosen) }),
   });
   const { min, max, step, unit = '' } = slider;
   const rollout = rolloutCommand(slider);
