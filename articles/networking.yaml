@@ -37,7 +37,7 @@ kube-proxy:
 pod-network:
   lead:
     en: "**Every pod has its own IP address, and can reach any other pod at its address, on any node.** A network plugin hands out the addresses and carries the packets. A Service's address is different: it exists only in rules for its ports, so it usually doesn't answer a ping."
-    ko: "**파드마다 자기 IP 주소가 있고, 어느 노드에 있는 파드와도 그 주소로 통신할 수 있습니다.** 주소를 나눠 주고 패킷을 전달하는 일은 네트워크 플러그인이 맡습니다. 서비스의 주소는 포트별 규칙에만 있어서 대개 ping에 응답하지 않습니다."
+    ko: "**파드마다 자기 IP 주소가 있고, 어느 노드에 있는 파드와도 그 주소로 통신할 수 있습니다.** 주소를 나눠 주고 패킷을 전달하는 일은 네트워크 플러그인이 맡습니다. 서비스의 주소는 정해진 포트로 오는 요청만 파드로 넘기는 가상 주소라서 대개 ping에 응답하지 않습니다."
   figures:
     routes:
       en: The blue line is the ping, and under it are its source and destination. On each node, the highlighted route is the one that matches its destination.
@@ -51,10 +51,11 @@ pod-network:
       ko: ping은 서비스의 규칙과도 파드 대역과도 일치하지 않아서 파드에 닿지 못합니다.
     both:
       en: A request to port 80 matches the rule, which puts in the pod's address. The routes do the rest.
-      ko: 80번 포트로 가는 요청은 규칙과 일치해 목적지가 파드의 주소로 바뀝니다. 나머지는 라우트가 맡습니다.
+      ko: 80번 포트로 가는 요청은 규칙과 일치해 목적지가 파드의 주소로 바뀝니다. 그다음에는 라우트가 파드까지 전달합니다.
   reworded:
     en:
       "Scale `blog` to three replicas, and watch which addresses they get.": "Our cluster has two nodes, with the pods `client` and `shop`. We add three `blog` pods."
+      "The lesson has removed the `blog` pods. What": What
       "See what the pod `client` knows about the network:": "These commands show the address and the routes of the pod `client`:"
       "From `client`, request the Service's page with `curl`, in the terminal.": |-
         `curl` connects to TCP port 80, so this request succeeds:
@@ -68,11 +69,12 @@ pod-network:
       "`blog`의 레플리카를 3개로 늘리고 어떤 주소를 받는지 보세요.": 이 클러스터에는 노드 2개와 파드 `client`, `shop`이 있습니다. 여기에 `blog` 파드 3개를 추가합니다.
       "## 파드 안에서 살펴보세요": "## 파드 안에서 살펴보기"
       "파드 `client`의 주소와 라우트를 조회하세요.": 다음 명령은 파드 `client`의 주소와 라우트를 보여 줍니다.
+      "`blog` 파드는 레슨이 제거했습니다. `client`가": "`client`가"
       "## 파드에 ping을 보내세요": "## 파드에 ping 보내기"
       "## 서비스에 ping을 보내세요": "## 서비스에 ping 보내기"
       "## 서비스의 포트로 확인하세요": "## 서비스의 포트로 확인하기"
       "터미널에서 `curl`을 사용해 `client`에서 서비스의 페이지를 요청하세요.": |-
-        `curl`은 TCP 80번 포트에 연결해 쇼핑몰의 페이지를 받습니다.
+        `curl`은 TCP 80번 포트에 연결하므로 이 요청은 성공합니다.
 
         ```sh
         kubectl exec client -- curl -s 10.96.0.80

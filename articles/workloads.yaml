@@ -96,8 +96,8 @@ pod-stops:
       ko: 시간은 왼쪽에서 오른쪽으로 흐르고, 점선이 파드를 삭제한 시점입니다. 컨테이너는 곧바로 종료되지만 node-2는 3.5초 동안 요청을 더 보냅니다. 빨간 표시 하나가 실패한 요청 하나입니다.
     margin:
       after: wait
-      en: With a wait of 5 seconds, the container is still running when node-2 sends its last request. None fail.
-      ko: 5초를 기다리면 node-2가 마지막 요청을 보낼 때도 컨테이너가 실행 중입니다. 실패한 요청이 없습니다.
+      en: This trial pod is a copy of the shop's, with a wait of 5 seconds. Its container is still running when node-2 sends its last request. None fail.
+      ko: 쇼핑몰의 파드에 5초 대기를 넣은 시험용 파드(trial)입니다. node-2가 마지막 요청을 보낼 때도 컨테이너가 실행 중입니다. 실패한 요청이 없습니다.
     sigkill:
       en: The hook takes the first 10 of the 30 seconds. The app ignores SIGTERM for the other 20, and is then killed.
       ko: 30초 중 처음 10초는 훅이 씁니다. 앱은 나머지 20초 동안 SIGTERM을 무시하다가 강제 종료됩니다.
@@ -108,12 +108,12 @@ pod-stops:
     en:
       "This timeline follows one of the shop's two pods. Its Service lists it in an": A shop runs in two pods. Its Service (the shop's stable address) lists them in an
       "requests to the pod.\n\nYou're about to delete it.": "requests to the pods.\n\nSuppose that we delete one."
-      "Watch the container and the last row, where each mark is one request.": "Real nodes learn of a change a little late, so we delay node-2's updates by 3.5 seconds. Then we delete one pod, while users keep sending requests:"
-      "The lesson delays node-2 by 3.5 seconds. Real nodes lag too, especially in a large or busy cluster.": |-
+      "Watch the rows for the container and the requests. Each mark is one request.": "Real nodes learn of a change a little late, so we delay node-2's updates by 3.5 seconds. Then we delete one pod, while users keep sending requests:"
+      "The lesson delays node-2 by 3.5 seconds. Real nodes lag too, especially while many pods change, as in a rollout.": |-
         The container has a head start. Its kubelet only has to see the deletion. For the rules to change, a controller must first update the EndpointSlice, and then every node's kube-proxy must receive and apply that. An ingress controller or a cloud load balancer can take longer still.
 
         Users see a refused connection, a timeout, or a 502 from a proxy.
-      "```yaml\nlifecycle:\n  preStop:\n    sleep: {seconds: 2}\n```\n\nEach time you move the slider, the lesson starts a trial pod with that wait, and deletes it. Find a wait that closes the gap.": |-
+      "```yaml\nlifecycle:\n  preStop:\n    sleep: {seconds: 2}\n```\n\nThe slider changes those 2 seconds, then starts a trial pod and deletes it. Find a wait that closes the red gap.": |-
         ```yaml
         containers:
         - name: shop
@@ -121,12 +121,12 @@ pod-stops:
             preStop:
               sleep: {seconds: 5}
         ```
-      "The only cost is that each pod takes that much longer to stop.": |-
-        The only cost is that each pod takes that much longer to stop.
+      "Each pod then takes that much longer to stop.": |-
+        Each pod then takes that much longer to stop.
 
         The hook protects the old pods of a rollout. The new ones need a [readiness probe](#lesson=probes), so that they get no requests before they can answer.
       "A good app finishes its open requests on SIGTERM, and exits.": The rules only affect new connections. So on SIGTERM, a good app finishes its open requests, closes its keep-alive connections, and exits.
-      "should end with `exec node app.js`, for example.": should end with `exec node app.js`, for example. An image can also name another signal, with `STOPSIGNAL`.
+      "as in `exec node app.js`.": as in `exec node app.js`. An image can also name another signal, with `STOPSIGNAL`.
       "```sh run\nkubectl patch pod report -p '\nmetadata:\n  finalizers: null'\n```": |-
         ```sh run
         kubectl patch pod report -p '
@@ -140,21 +140,21 @@ pod-stops:
       "이 타임라인은 쇼핑몰의 파드 2개 중 하나를 보여 줍니다. 서비스는 이 파드를": 쇼핑몰이 파드 2개에서 실행 중입니다. 서비스(쇼핑몰의 고정 주소)는 이 파드들을
       "이 파드를 삭제하면 무엇이": 파드 하나를 삭제하면 무엇이
       "## 파드를 삭제하세요": "## 파드 삭제하기"
-      "컨테이너와 맨 아래 줄을 지켜보세요. 표시 하나가 요청 하나입니다.": 실제 노드는 변경을 조금 늦게 알게 되므로, 여기서는 node-2의 갱신을 3.5초 늦춥니다. 그리고 사용자가 요청을 보내는 동안 파드 하나를 삭제합니다.
-      "이 레슨은 node-2를 3.5초 늦춥니다. 실제 노드도 클러스터가 크거나 바쁘면 늦어집니다.": |-
+      "그림에서 컨테이너 줄과 요청 줄을 지켜보세요. 표시 하나가 요청 하나입니다.": 실제 노드는 변경을 조금 늦게 알게 되므로, 여기서는 node-2의 갱신을 3.5초 늦춥니다. 그리고 사용자가 요청을 보내는 동안 파드 하나를 삭제합니다.
+      "이 레슨은 node-2를 3.5초 늦춥니다. 실제 노드도 롤아웃처럼 파드가 많이 바뀔 때 늦어집니다.": |-
         컨테이너 쪽이 더 빠른 데는 이유가 있습니다. kubelet은 삭제를 보기만 하면 됩니다. 규칙이 바뀌려면 먼저 컨트롤러가 엔드포인트슬라이스를 갱신하고, 모든 노드의 kube-proxy가 이를 받아 적용해야 합니다. 인그레스 컨트롤러나 클라우드 로드 밸런서는 더 오래 걸릴 수 있습니다.
 
         사용자에게는 연결 거부나 시간 초과, 프록시의 502 오류로 나타납니다.
       "## 조금 더 응답하게 하세요": "## 조금 더 응답하게 하기"
-      "```yaml\n```\n\n슬라이더를 움직일 때마다 그 대기 시간으로 시험용 파드를 시작했다가 삭제합니다. 틈을 메우는 대기 시간을 찾으세요.": |-
+      "```yaml\n```\n\n슬라이더로 이 2초를 바꾸면 시험용 파드를 시작했다가 삭제합니다. 빨간 구간이 없어지는 값을 찾으세요.": |-
         ```yaml
         ```
-      "잃는 것이 없습니다.": |-
-        잃는 것이 없습니다.
+      "파드 종료는 그만큼 늦어집니다.": |-
+        파드 종료는 그만큼 늦어집니다.
 
         훅이 보호하는 것은 롤아웃의 이전 파드입니다. 새 파드에는 응답할 수 있을 때까지 요청을 막아 주는 [readiness 프로브](#lesson=probes)가 필요합니다.
       "잘 만든 앱은 SIGTERM을 받으면 처리 중인 요청을 마치고 종료합니다.": 규칙은 새 연결에만 적용됩니다. 그래서 잘 만든 앱은 SIGTERM을 받으면 처리 중인 요청을 마치고 keep-alive 연결을 닫은 뒤 종료합니다.
-      "`exec node app.js`처럼 끝내세요.": "`exec node app.js`처럼 끝내세요. 이미지가 `STOPSIGNAL`로 다른 시그널을 지정할 수도 있습니다."
+      "셸을 앱으로 대체하세요.": "셸을 앱으로 대체하세요. 이미지가 `STOPSIGNAL`로 다른 시그널을 지정할 수도 있습니다."
       "없을 때만 지우세요.\n\n```sh run\n```": |-
         없을 때만 지우세요.
 

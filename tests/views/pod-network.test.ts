@@ -58,7 +58,7 @@ test("a pod answers a ping, and the request's own picture doesn't call that a re
 test('a ping to a Service matches no rule, and a request to its port reaches the pod', async () => {
   const ping = await send('ping -c 1 10.96.0.80');
   expect(ping).toMatchObject({ title: 'ping 10.96.0.80 from client: No reply.', reached: undefined });
-  expect(ping.texts).toContain('No rule matches');
+  expect(ping.texts).toContain('No rule for ICMP');
   expect(await send('curl 10.96.0.80')).toMatchObject({
     title: 'GET 10.96.0.80/ from client: HTTP 200.',
     reached: 'shop',

@@ -5,7 +5,7 @@ import { readPod } from '../../src/app/views/pod/facts.ts';
 import { podFigure } from '../../src/app/views/pod/layout.ts';
 import { podTexts } from '../../src/app/views/pod/text/index.ts';
 import { workers } from '../../src/protocol/index.ts';
-import { fitEverywhere } from '../harness/drawing.ts';
+import { fitEverywhere, textsOf } from '../harness/drawing.ts';
 import { startCluster } from '../harness/random-cluster.ts';
 
 await changeLanguage('en');
@@ -93,10 +93,12 @@ test("a lesson's timeline doesn't announce SIGTERM while the hook runs", async (
 test('a finalizer holds the object after the container has exited', async () => {
   const { lanes } = await stop('held', pod('held', 'image: nginx', { metadata: 'finalizers: [a.example/b]' }), 40);
   expect(lanes['Pod object']).toBe('In the API; 0 s: Terminating; 0 s: Held by the finalizer a.example/b');
+  const { facts } = lanesOf('held');
+  expect(textsOf(fitEverywhere(podFigure(store.world, facts)))).not.toContain('← Terminating');
 });
 
 test('a pod on a node without power stays Terminating, and gets no signal', async () => {
-  await apply(pod('lost', 'image: nginx', { spec: 'nodeName: node-2,' }));
+  await apply(pod('lost', 'image: nginx', { ...served, spec: 'nodeName: node-2,' }));
   await wait(20);
   await run({ type: 'fault', fault: 'power-off', target: 'node-2' });
   await kubectl('kubectl delete pod lost --wait=false');
@@ -104,4 +106,5 @@ test('a pod on a node without power stays Terminating, and gets no signal', asyn
   const { lanes } = lanesOf('lost');
   expect(lanes['Pod object']).toBe('In the API; 0 s: Terminating');
   expect(lanes['Container']).toBe('Running; Node has no power');
+  expect(Object.keys(lanes).filter((title) => title.endsWith('rules'))).toEqual(['node-1’s rules']);
 });

@@ -85,8 +85,9 @@ function Network({ room }: ViewProps) {
   if (service !== shown.service) setShown({ service });
   const unexposed = shown.about === about ? undefined : unexposedSubject(snapshot);
   const hasPolicies = overview === POLICIES || snapshot.world.byResource.keys('networkpolicies').length > 0;
-  // The pod network draws a command's packet itself.
-  const request = overview === POD_NETWORK && !following?.isPinned ? undefined : following?.request;
+  // The pod network draws a pod's packet itself.
+  const isOnMap = overview === POD_NETWORK && !following?.isPinned && following?.request?.by.startsWith('pods/');
+  const request = isOnMap ? undefined : following?.request;
   const recent = following?.recent;
   const figure = useMemo(() => {
     if (!recent || request) return undefined;

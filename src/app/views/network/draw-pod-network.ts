@@ -6,7 +6,7 @@ import { isInKubeSystem, keyOf, nameIn, objectsOf, shownOf } from '../../../read
 import { topOwnerKeyOf } from '../../../read-cluster/owners.ts';
 import { nameParts } from '../../../read-cluster/pod-names.ts';
 import { isActive, nodeNameOf } from '../../../read-cluster/pods.ts';
-import { ipOf } from '../../../read-cluster/traced-requests.ts';
+import { ipOf, isPing } from '../../../read-cluster/traced-requests.ts';
 import { translate } from '../../i18n/index.ts';
 import { sum } from '../../kit/look/geometry.ts';
 import type { Figure, Point, Rect } from '../drawing/model.ts';
@@ -20,7 +20,7 @@ import { nodeRules } from './node-rules.ts';
 import { outcomeOf, senderOf, titleOf, type Outcome } from './requests.ts';
 
 export const POD_NETWORK = 'pod-network';
-const [GAP, GUTTER, LEAST_WIDTH, WIDE] = [8, 9, 170, 240];
+const [GAP, GUTTER, LEAST_WIDTH, NARROW, WIDE] = [8, 9, 164, 182, 240];
 const [TOP, PODS_TOP, POD_PITCH, BRIDGE_HEIGHT] = [26, 76, 28, 24];
 
 /** Where a link enters a pod, and where its node's line runs. */
@@ -71,14 +71,21 @@ function pathOf(snapshot: Snapshot, recent: readonly FollowedRequest[]): Path | 
 }
 
 /** The simulated nodes have no route table. These are the routes that follow from their ranges. */
-function routesOf(own: string, nodes: readonly NodeFacts[], to: string | undefined, arrow: string): Table {
+function routesOf(own: string, nodes: readonly NodeFacts[], to: string | undefined, width: number): Table {
   const t = translate('networkView');
+  const arrow = width > WIDE ? '→ ' : '';
   const rows = nodes.map(({ node, range }): Row => {
-    return { text: range, note: arrow + (node === own ? t('pods.bridge') : node), isMarked: isInRange(to, range) };
+    // The ranges differ only at their end.
+    const text = width < NARROW ? range.replace(/^\d+\.\d+\./, '…') : range;
+    return { text, note: arrow + (node === own ? t('pods.bridge') : node), isMarked: isInRange(to, range) };
   });
   const isMarked = to !== undefined && !nodes.some(({ range, address }) => isInRange(to, range) || to === address);
   rows.push({ text: 'default', note: arrow + t('pods.outside'), isMarked });
-  const about = { name: t('pods.routesOn', { node: own }), explanation: t('pods.diagram') };
+  const about = {
+    name: t('pods.routesOn', { node: own }),
+    explanation: t('pods.diagram'),
+    part: `network/routes-${own}`,
+  } as const;
   return trimmed({ kind: 'routes', title: t('pods.routes'), note: t('pods.byPlugin'), rows, ...about }, 5);
 }
 
@@ -100,7 +107,15 @@ function rulesOf(snapshot: Snapshot, node: string, service: string, path: Path |
     heading: `${protocol} ${clusterIP}:${port}`,
     part: `network/rules-${node}`,
   } as const;
-  return trimmed({ ...table, ...about, rows, ...(isMissed && { title: t('pods.noMatch') }) }, 3);
+  return trimmed(
+    {
+      ...table,
+      ...about,
+      rows,
+      ...(isMissed && { title: t(isPing(path.request.packet!) ? 'pods.noPingRule' : 'pods.noMatch') }),
+    },
+    3,
+  );
 }
 
 /** Draws a node's pods, each with its link to the line at the left. Returns their ends by address. */
@@ -198,7 +213,7 @@ function draw(
     const tables = service ? [rulesOf(snapshot, one.node, service, own)] : [];
     // A lesson brings in the routes with its first packet.
     if (path || service || shown.length === 0)
-      tables.push(routesOf(one.node, all, hasPath(one) ? path?.to : undefined, width > WIDE ? '→ ' : ''));
+      tables.push(routesOf(one.node, all, hasPath(one) ? path?.to : undefined, width));
     sheet.omit('pods', one.pods.length - pods.length);
     sheet.omit('details', tables.length - most.tables);
     return { ...one, pods, tables: tables.slice(0, most.tables) };

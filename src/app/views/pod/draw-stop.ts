@@ -74,7 +74,7 @@ function containerRow(container: ContainerFacts, { deletedUs = Infinity }: StopF
   };
 }
 
-/** Of more than three nodes, only the quickest and the slowest get a lane. */
+/** Of more than `mostNodes` nodes, only the quickest and the slowest get a lane. */
 function endpointRows({ changes, rules }: EndpointFacts, exitUs: number, mostNodes: number): Row[] {
   const t = translate('podView');
   const looks = { ready: 'active', notReady: 'wait', terminating: 'wait', none: 'over' } as const;
@@ -90,7 +90,7 @@ function endpointRows({ changes, rules }: EndpointFacts, exitUs: number, mostNod
         bars: [[addedUs, 'active', t('stop.sends'), t('stop.send')], ...late, [updatedUs, 'over', t('stop.updated')]],
       };
     });
-  return [{ titles: ['EndpointSlice', 'Endpoint'], part: 'stop/endpoint', bars }, ...nodes];
+  return [{ titles: ['EndpointSlice', t('stop.endpointShort')], part: 'stop/endpoint', bars }, ...nodes];
 }
 
 /** Returns what it drew, in words. */
@@ -98,8 +98,8 @@ function drawRow(chart: TimeChart, { bars, signals }: Row, lane: Lane, color: Pa
   const { nowUs, range } = chart;
   const timeOf = (us: number): string =>
     us < range.originUs! ? '' : `${formatSpan(Math.round((us - range.originUs!) / 100_000) * 100_000)}: `;
-  // A bar that is too short for its text hands it on to the next one. A container's are told by its signals.
-  let unsaid: string | undefined;
+  // The last bar points back at one that is too short for its text. What follows a signal needs no text.
+  let unsaid: readonly [text: string, paint: Paint] | undefined;
   const words = bars.flatMap(([fromUs, look, ...texts], at) => {
     const toUs = Math.min(nowUs, bars[at + 1]?.[0] ?? nowUs);
     const box = fromUs < toUs && chart.boxOf({ fromUs, toUs }, lane);
@@ -107,9 +107,15 @@ function drawRow(chart: TimeChart, { bars, signals }: Row, lane: Lane, color: Pa
     const [fill, ink]: [Paint, Paint] =
       look === 'active' ? [color, 'on-color'] : look === 'over' ? ['done-soft', 'ink-soft'] : [`${look}-soft`, look];
     const stroke = look === 'wait' || look === 'bad' ? (`${look}-fill` as const) : fill;
-    const all = unsaid ? [`${unsaid} → ${texts[0]}`, ...texts] : texts;
-    const isSaid = chart.bar({ ...box, width: Math.max(1, box.width - 2) }, { fill, stroke, strokeWidth: 1 }, all, ink);
-    unsaid = isSaid || signals || look !== 'wait' ? undefined : texts.at(-1);
+    chart.bar({ ...box, width: Math.max(1, box.width - 2) }, { fill, stroke, strokeWidth: 1 });
+    const font = { y: box.y + box.height / 2 - 8, bold: true, maxWidth: box.width - 10, paint: ink };
+    if (unsaid && look === 'over') chart.label(`← ${unsaid[0]}`, { ...font, x: box.x + 3, paint: unsaid[1] });
+    const isSaid =
+      chart.label(texts, { ...font, x: box.x + box.width / 2 - 1, align: 'center' }) ||
+      chart.label(texts, { ...font, x: box.x + box.width - 7, align: 'end' });
+    if (isSaid) unsaid = undefined;
+    else if (fromUs >= range.originUs! && !(signals && look === 'wait'))
+      unsaid = [texts.at(-1) ?? '', look === 'active' ? 'ink' : ink];
     return texts.slice(0, 1).map((text) => timeOf(fromUs) + text);
   });
   const bottom = lane.y + lane.height;
@@ -170,6 +176,8 @@ function drawAxis(chart: TimeChart, { deletedUs, graceUs }: StopFacts, exitUs: n
   const time = secondsText(graceUs);
   const isDue = graceUs > 0 && chart.has(deletedUs + graceUs) && exitUs > deletedUs + graceUs / 2;
   if (isDue) mark(deletedUs + graceUs, [t('stop.graceEnds', { time }), t('stop.grace')]);
+  const now = { x: chart.x(chart.nowUs), y: lanes.y - TEXT_HEIGHT - 2, align: 'center', paint: 'ink-soft' } as const;
+  if (chart.has(chart.nowUs)) chart.label(t('now'), now);
   const isWide = (seconds: number): boolean => chart.x(deletedUs + seconds * SECOND_US) - chart.x(deletedUs) >= 44;
   const stepUs = ([1, 2, 5, 10, 30, 60, 300, 1_800].find(isWide) ?? 21_600) * SECOND_US;
   for (let us = 0; chart.has(deletedUs + us); us += stepUs) {

@@ -3,6 +3,7 @@ import type { Endpoint } from 'kubernetes-types/discovery/v1.d.ts';
 import type { ObjectRecord } from '../../../protocol/index.ts';
 import { SECOND_US } from '../../../protocol/time.ts';
 import { endpointsIn, slicesOf } from '../../../read-cluster/endpoints.ts';
+import { isPoweredOff } from '../../../read-cluster/nodes.ts';
 import { isTerminating, keyOf, objectsOf } from '../../../read-cluster/objects.ts';
 import { selects } from '../../../read-cluster/selectors.ts';
 import { recordingOf, type Version } from '../../../world/recording.ts';
@@ -17,7 +18,7 @@ export interface Requests extends Period {
 
 export interface EndpointFacts {
   readonly changes: readonly { readonly atUs: number; readonly state: 'ready' | 'notReady' | 'terminating' | 'none' }[];
-  /** When each worker's rules dropped the pod, the quickest first. Infinity until they have. */
+  /** When each running worker's rules added and dropped the pod, the quickest first. Infinity until they have. */
   readonly rules: readonly { readonly node: string; readonly addedUs: number; readonly updatedUs: number }[];
   readonly requests: readonly Requests[];
 }
@@ -51,6 +52,8 @@ function syncUsOf({ world, marks, atUs: nowUs }: Snapshot, node: string, changeU
     .links(changeUs)
     .filter(({ a, b }) => (isProxy(a) && isServer(b)) || (isProxy(b) && isServer(a)))
     .reduce((us, { extraUs }) => us + extraUs, changeUs);
+  // The page keeps only the latest decisions.
+  if (arrivalUs < (marks.about('')[0]?.atUs ?? 0)) return arrivalUs;
   const sync = marks.about(`nodes/${node}`).find((one) => one.method === 'kube-proxy.synced' && one.atUs >= arrivalUs);
   return sync && sync.atUs <= nowUs ? sync.atUs : Infinity;
 }
@@ -85,7 +88,8 @@ function endpointOf(snapshot: Snapshot, pod: ObjectRecord, life: Period, focusUs
   };
   const last = history.findLastIndex(isUsed);
   const first = history.findLastIndex((one, at) => at < last && !isUsed(one)) + 1;
-  const rules = (last < 0 ? [] : world.machinesByRole.keys('worker')).map((node) => ({
+  const workers = world.machinesByRole.keys('worker').filter((node) => last >= 0 && !isPoweredOff(world, node));
+  const rules = workers.map((node) => ({
     node,
     addedUs: syncUsOf(snapshot, node, history[first]!.atUs),
     updatedUs: history[last + 1] ? syncUsOf(snapshot, node, history[last + 1]!.atUs) : Infinity,

@@ -113,6 +113,14 @@ test("a solved goal's test ends where it had failed, before it breaks something 
   expect(shown).toMatchObject({ endUs: 5, commands: [{ atUs: 0 }] });
 });
 
+test('a number that is set to its default is listed with that value', () => {
+  const [before, after] = [5, 30].map((seconds) => ({ terminationGracePeriodSeconds: seconds }));
+  expect(changeOf(before!, after!)?.lines).toEqual([
+    '- terminationGracePeriodSeconds: 5',
+    '+ terminationGracePeriodSeconds: 30',
+  ]);
+});
+
 test('of a script, only the lines that changed are listed', () => {
   const [before, after] = ['abcdefg', 'abcXdefg'].map((lines) => ({ args: [[...lines].join('\n')] }));
   expect(changeOf(before!, after!)?.lines).toEqual(['+   X']);

@@ -68,6 +68,7 @@ export const networkView = {
     bridgeHelp: 'A virtual switch that joins this node’s pods. It is also their gateway.',
     rules: 'Service rules',
     noMatch: 'No rule matches',
+    noPingRule: 'No rule for ICMP',
     unsimulated: 'Not simulated',
     routes: 'Routes (diagram)',
     routesOn: 'Routes on {{node}}',

@@ -70,6 +70,7 @@ export const networkView: Translation<typeof english> = {
     bridgeHelp: '이 노드의 파드를 잇는 가상 스위치이며, 파드의 게이트웨이이기도 합니다.',
     rules: '서비스 규칙',
     noMatch: '일치하는 규칙 없음',
+    noPingRule: 'ICMP 규칙 없음',
     unsimulated: '시뮬레이션 안 됨',
     routes: '라우트 (개념도)',
     routesOn: '{{node}}의 라우트',

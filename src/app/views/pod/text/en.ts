@@ -60,6 +60,7 @@ export const podView = {
     killed: 'Killed',
     killedCode: 'Killed ({{code}})',
     endpoint: { ready: 'Ready', notReady: 'Not ready', terminating: 'Terminating', none: 'Removed' },
+    endpointShort: 'Endpoint',
     rules: '{{node}}’s rules',
     sends: 'Send requests here',
     send: 'Send here',

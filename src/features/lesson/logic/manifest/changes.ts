@@ -1,7 +1,7 @@
 import type { Change, ObjectRecord, WireChange } from '../../../../protocol/index.ts';
 import { isObject } from '../../../../simulation/apimachinery/patch/json-value.ts';
 import { fieldOf, merged, readableDifferences, type Difference } from './differences.ts';
-import { editable, yamlOf } from './editable.ts';
+import { defaultNumberAt, editable, yamlOf } from './editable.ts';
 import { editedLines } from './edited-lines.ts';
 
 export interface ChangedObject {
@@ -47,7 +47,8 @@ const linesOf = (differences: readonly Difference[]): string[] =>
       const text = yamlOf(path.at(-1)!.startsWith('[') ? [value] : { [name]: value });
       return text.split('\n');
     };
-    return signedLines(written(sides.before), written(sides.after));
+    // A number that was set to its default would otherwise look deleted.
+    return signedLines(written(sides.before), written(sides.after ?? defaultNumberAt(path)));
   });
 
 /** The net effect of the user's own writes, without what controllers changed in between. */

@@ -58,6 +58,12 @@ const DEFAULTS: ReadonlyMap<string, unknown> = new Map([
   }),
 ]);
 
+/** The number that the API server fills in for the field at this path, if any. */
+export function defaultNumberAt(path: readonly string[]): number | undefined {
+  const value = DEFAULTS.get(path.slice(-2).join('.'));
+  return typeof value === 'number' ? value : undefined;
+}
+
 /** Whether the cluster would choose this value by itself. */
 function isImplied(parent: JsonObject, field: string, value: unknown): boolean {
   if (value === null || value === undefined || field === 'spec.clusterIPs') return true;
