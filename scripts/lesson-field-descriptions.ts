@@ -116,6 +116,7 @@ export const descriptions: Readonly<Record<string, string>> = {
   'slider.min': 'The lowest value.',
   'slider.max': 'The highest value.',
   'slider.step': 'The distance between two values.',
+  'slider.afterEach': 'A command that runs after each change, to try the new value.',
   'slider.unit': 'The unit of the values.',
   'tests.view': "The view in which the test is watched. Defaults to the step's.",
   'tests.name': 'What the learner reads in the checklist.',

@@ -62,7 +62,7 @@ export const podView: Translation<typeof en> = {
     exitedCode: '종료됨 (코드 {{code}})',
     killed: '강제 종료',
     killedCode: '강제 종료 ({{code}})',
-    endpoint: { ready: 'Ready', notReady: 'Ready 아님', terminating: 'Terminating', none: '제거됨' },
+    endpoint: { ready: 'Ready', notReady: 'Ready 아님', terminating: '종료 중', none: '제거됨' },
     endpointShort: '엔드포인트',
     rules: '{{node}}의 규칙',
     sends: '이 파드로 요청 전달',
