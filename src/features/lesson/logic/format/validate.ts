@@ -112,15 +112,18 @@ function checkStructure(steps: readonly Step[], at: number, report: Report): voi
   const { id, choices, predict, reveal, show = [] } = step;
   if (steps.findIndex((other) => other.id === id) < at) report('id', 'duplicateId', id);
   if (choices && isTask(step)) report('choices', 'misplaced', 'check');
-  if (choices && !isGraded && (choices.length < 2 || choices.filter(({ correct }) => correct).length !== 1))
-    report('choices', 'choices');
+  const isRevealed = steps.slice(at + 1).some((later) => later.reveal === id);
+  const correct = choices?.filter((choice) => choice.correct).length;
+  // A poll is a prediction without an answer. Nothing grades a prediction until it's revealed.
+  const isPoll = predict && correct === 0 && !isRevealed && !step.scored;
+  if (choices && !isGraded && (choices.length < 2 || (correct !== 1 && !isPoll))) report('choices', 'choices');
   if (step.speed && !isTask(step)) report('speed', 'needs', 'check');
   if (step.countdown && !step.speed) report('countdown', 'needs', 'speed');
   for (const name of step.runs?.flatMap(({ yours, kubernetes }) => [yours, kubernetes]) ?? [])
     if (!steps.slice(0, at).some((earlier) => earlier.id === name)) report('runs', 'unknownStep', name);
   if (step.scored !== undefined && !predict) report('scored', 'needs', 'predict');
   if (predict && !choices) report('predict', 'needs', 'choices');
-  if (predict && !steps.slice(at + 1).some((later) => later.reveal === id)) report('predict', 'unrevealed', id);
+  if (predict && !isRevealed && !isPoll) report('predict', 'unrevealed', id);
   if (reveal !== undefined && !steps.slice(0, at).some((earlier) => earlier.id === reveal && earlier.predict))
     report('reveal', 'unknownStep', reveal);
   if (reveal !== undefined && !step.message && step.wait.length + step.verify.length === 0)

@@ -19,6 +19,8 @@ export interface LoadedLesson extends Lesson {
 
 /** The key of the lecture on the architecture. It's built in, but isn't part of the course. */
 export const LECTURE = 'lecture';
+/** The key of the questions that end a class, which are built in like the lecture. */
+export const RECAP = 'recap';
 
 const files = import.meta.glob(['../../../../../lessons/**/*.md', '../../../../../answers/scenarios/*.md'], {
   query: '?lesson',
@@ -48,7 +50,8 @@ async function findAssignment(key: string): Promise<Assignment | undefined> {
 
 /** The files of a lesson. Rejects if a download fails. */
 export async function sourcesOf(key: string): Promise<OwnLesson | Assignment | undefined> {
-  const path = findEntry(key)?.path ?? (key === LECTURE || isExam(key) || isLinkable(key) ? pathOf(key) : undefined);
+  const hasFile = key === LECTURE || key === RECAP || isExam(key) || isLinkable(key);
+  const path = findEntry(key)?.path ?? (hasFile ? pathOf(key) : undefined);
   if (path === undefined) return findOwnLesson(key) ?? findAssignment(key);
   const [source, translation] = await Promise.all([files[path]!(), files[koreanPathOf(path)]?.()]);
   return { source, translation };
