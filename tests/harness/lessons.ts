@@ -14,6 +14,7 @@ export const lessonPaths: readonly string[] = readdirSync(folder, { recursive: t
   .map((name) => join(folder, name));
 
 export const lecturePath = join(folder, 'lecture.md');
+export const recapPath = join(folder, 'recap.md');
 export const examplePath = join(import.meta.dirname, '../../src/features/lesson/tests/example.md');
 
 function valueOf<T>(parsed: Parsed<T>): T {

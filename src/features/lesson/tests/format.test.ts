@@ -60,6 +60,12 @@ test.each([
   expect(parseInt(problem!)).toBe(lineWith(source, to));
 });
 
+const POLL = 'predict: true\nchoices: [{text: a}, {text: b}]';
+
+test('a prediction that nothing reveals needs no correct choice', () => {
+  expect(readLesson(webLesson(['A', POLL], ['B'])).ok).toBe(true);
+});
+
 test.each([
   ['', 'the file is empty'],
   ['Hello', 'must start with front matter'],
@@ -67,6 +73,8 @@ test.each([
   [example.split('## ')[0]!, 'needs at least one step'],
   [example.replace('  correct: true\n', ''), 'exactly one has `correct: true`'],
   [example.replace('id: answer', 'id: answer\npredict: true'), 'needs a later step with `reveal: answer`'],
+  [webLesson(['A', `${POLL}\nscored: true`]), 'exactly one has `correct: true`'],
+  [webLesson(['A', `id: a\n${POLL}`], ['B', 'reveal: a\nverify: [{get: pods}]']), 'exactly one has `correct: true`'],
   [example.replace(/```\n$/, ''), "this code block isn't closed"],
   [webLesson(['A', 'check: [{cel: "pods.size() >"}]']), 'check[0].cel: is invalid'],
   [webLesson(['A', 'looksBack: later'], ['B', 'id: later']), 'no suitable step with the ID "later"'],
