@@ -23,7 +23,7 @@ const SETTLE_TIMEOUT_MS = 60_000;
 const [INLINE_MARGIN, FILE_MARGIN] = [4, 16];
 
 /** An application's diagram also comes without the users' strip. */
-const subjectElement = (): HTMLElement =>
+export const subjectElement = (): HTMLElement =>
   stageElement().querySelector<HTMLElement>('.diagram') ??
   stageElement().querySelector<HTMLElement>('.stage__view figure') ??
   stageElement();

@@ -73,6 +73,16 @@ const slider = z.object({
   unit: z.optional(z.enum(['m', 'Mi', 'Gi', '%'])),
 });
 
+/** A slide's words in a second language. The fields are those of the slide. */
+const translation = z.object({
+  language: z.enum(['en', 'ko']),
+  name: text(MAX_NAME),
+  text: z.optional(text(MAX_NOTES)),
+  choices: z.optional(list(text(MAX_NAME), MAX_CHOICES)),
+  why: z.optional(text(MAX_NOTES)),
+  whyNot: z.optional(list(text(MAX_NOTES), MAX_CHOICES)),
+});
+
 export const ownBookmark = z
   .object({
     atUs: instant,
@@ -112,6 +122,10 @@ export const ownBookmark = z
     /** Makes the question a prediction with this ID. Its answer is shown by the slide that has the ID as `reveal`. */
     predict: z.optional(text(63)),
     reveal: z.optional(text(63)),
+    /** The handout has these slides by default, or all if there are none. */
+    handout: z.optional(z.boolean()),
+    /** For the students of a class whose page is in this language. Editing the slide's words removes it. */
+    translation: z.optional(translation),
   })
   .check(
     refused(({ choices = [], right = 0 }) => {

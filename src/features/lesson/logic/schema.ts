@@ -273,6 +273,7 @@ export const stepBlock = only({
   looksBack: optional(id),
   notes: optional(text(MAX_NOTES)),
   slide: optional(slide),
+  handout: optional(z.boolean()),
   ...gradedTaskFields,
 });
 export type StepBlock = Taken<typeof stepBlock>;

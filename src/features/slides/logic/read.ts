@@ -33,7 +33,7 @@ export function tidySlide(slide: OwnBookmark): OwnBookmark {
 }
 
 /** The fields that a step and a slide have in common, as they are written. */
-export function sharedFields({ id, show, view, subject, panel, choices, predict, reveal, slider }: Step) {
+export function sharedFields({ id, show, view, subject, panel, choices, predict, reveal, slider, handout }: Step) {
   const right = choices?.findIndex(({ correct }) => correct);
   return {
     show,
@@ -46,6 +46,7 @@ export function sharedFields({ id, show, view, subject, panel, choices, predict,
     ...explanationFields(choices?.map(({ why }) => why) ?? [], right),
     predict: predict ? id : undefined,
     reveal,
+    handout,
   };
 }
 

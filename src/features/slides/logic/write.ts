@@ -41,7 +41,9 @@ function stepOf(slide: OwnBookmark, isFirst: boolean): string {
     panel,
     slider,
     cluster,
+    handout,
     images: _,
+    translation: _translation,
     ...moment
   } = slide;
   const body = text.trim();
@@ -60,6 +62,7 @@ function stepOf(slide: OwnBookmark, isFirst: boolean): string {
     predict: predict === undefined ? undefined : true,
     reveal,
     slider,
+    handout,
     notes,
     slide: {
       ...moment,

@@ -19,19 +19,20 @@ const slides: OwnBookmark[] = [
   { atUs: 5_000_000, name: 'The result', reveal: 'pod' },
 ];
 
-async function print(options: HandoutOptions): Promise<HTMLElement> {
+const pictures = ['a', 'b', 'c', 'd'].map((url) => ({ url, steps: [`1. Step of ${url}`] }));
+
+async function print(options: HandoutOptions, chosen = [0, 1, 2, 3]): Promise<HTMLElement> {
   await Promise.all([openStore(), handoutTexts.load()]);
-  return render(<Handout slides={slides} pictures={['a', 'b', 'c', 'd']} {...options} />).container;
+  return render(<Handout slides={slides} chosen={chosen} pictures={pictures} {...options} />).container;
 }
 
 const picturesIn = (handout: HTMLElement) => [...handout.querySelectorAll('img')].map((img) => img.getAttribute('src'));
 
 test("a student's handout has no notes, no answers and no picture that a question covers", async () => {
   const handout = await print({ notes: false, answers: false });
-  expect(screen.getByRole('heading', { name: '1 Pods <b>' })).toBeInTheDocument();
+  expect(screen.getByRole('heading', { name: 'Pods <b>' })).toBeInTheDocument();
   expect(handout).toHaveTextContent('A pod runs containers.');
-  expect(handout).toHaveTextContent('The stage at 00:00:05.000');
-  expect(handout).not.toHaveTextContent(/Docker|Leases|B\. A new pod/);
+  expect(handout).not.toHaveTextContent(/Docker|Leases|Step of b/);
   expect(screen.queryByRole('img', { name: 'Correct' })).toBeNull();
   expect(picturesIn(handout)).toEqual(['a', 'c', 'd']);
 });
@@ -41,4 +42,10 @@ test('notes and answers are printed when they are asked for', async () => {
   expect(handout).toHaveTextContent(/Docker.*Leases.*B\. A new pod/);
   expect(screen.getByRole('img', { name: 'Correct' }).closest('li')).toHaveTextContent('A controller');
   expect(picturesIn(handout)).toEqual(['a', 'b', 'c', 'd']);
+});
+
+test("a slide that is printed alone has the answer that it builds on, its numbers' list and the deck's title", async () => {
+  const handout = await print({ notes: false, answers: false }, [3]);
+  expect(handout).toHaveTextContent(/^Pods <b>The resultWhat happens\?.*B\. A new pod1\. Step of d$/);
+  expect(picturesIn(handout)).toEqual(['d']);
 });

@@ -4,8 +4,10 @@ import { BlockView } from '../../../../app/guide/document/Blocks.tsx';
 import type { Block } from '../../../../app/guide/document/model.ts';
 import { QuestionForm } from '../../../../app/guide/document/QuestionForm.tsx';
 import { Text } from '../../../../app/guide/document/Text.tsx';
+import { inlineOf, plainText } from '../../../lesson/logic/index.ts';
 import { markdownBlocks, slideContent } from '../blocks.ts';
-import { formatVirtual, useLanguage, useTexts } from '../../../../app/i18n/index.ts';
+import { useLanguage, useTexts } from '../../../../app/i18n/index.ts';
+import type { Picture } from './pictures.ts';
 
 export interface HandoutOptions {
   readonly notes: boolean;
@@ -14,8 +16,9 @@ export interface HandoutOptions {
 
 interface HandoutProps extends HandoutOptions {
   readonly slides: readonly OwnBookmark[];
-  /** The URL of each slide's picture. */
-  readonly pictures: readonly string[];
+  /** The indexes of the slides to print, and their pictures by index. */
+  readonly chosen: readonly number[];
+  readonly pictures: Readonly<Record<number, Picture>>;
 }
 
 const ignore = (): void => {};
@@ -27,28 +30,27 @@ const render = (block: Block, index: number) =>
     <BlockView key={index} block={block} />
   );
 
-/** The slides as they are printed: the text of each beside its picture. */
-export function Handout({ slides, pictures, notes, answers }: HandoutProps) {
+/** The chosen slides as they are printed: the text of each beside its figure. */
+export function Handout({ slides, chosen, pictures, notes, answers }: HandoutProps) {
   const { t } = useTexts('handout');
   const language = useLanguage();
-  return slides.map((slide, at) => {
-    const shown = audienceSlide(slides, at, answers)!;
-    const { title, blocks } = slideContent(answers ? shown : { ...shown, revealed: undefined }, language);
-    const caption = t('picture', { time: formatVirtual(slide.atUs) });
+  const opening = slides.findIndex(({ choices }) => !choices);
+  const sections = chosen.map((at) => {
+    const [slide, { url, steps }] = [slides[at]!, pictures[at]!];
+    // A slide that answers a prediction builds on that answer, and its figure shows it anyway.
+    const { title, blocks } = slideContent(audienceSlide(slides, at, answers)!, language);
     // A question's stage is covered because it gives the answer away.
     const isSecret = !answers && slide.covered && slide.choices;
     return (
       <section key={at} className="handout__slide">
+        {!isSecret && <img className="handout__figure" src={url} alt="" />}
         <h2>
-          <span className="tag">{at + 1}</span> <Text text={title} />
+          <Text text={title} />
         </h2>
-        {!isSecret && (
-          <figure>
-            <img src={pictures[at]} alt="" />
-            <figcaption>{caption}</figcaption>
-          </figure>
-        )}
-        <div className="handout__text">{blocks.map(render)}</div>
+        <div className="handout__text">
+          {blocks.map(render)}
+          {!isSecret && steps.map((step) => <p key={step}>{step}</p>)}
+        </div>
         {notes && slide.notes && (
           <aside className="handout__notes">
             <h3>{t('speakerNotes')}</h3>
@@ -58,4 +60,12 @@ export function Handout({ slides, pictures, notes, answers }: HandoutProps) {
       </section>
     );
   });
+  // A deck has no title of its own, so its opening slide names the handout.
+  const hasTitle = opening >= 0 && !chosen.includes(opening);
+  return (
+    <div className="handout">
+      {hasTitle && <h1>{plainText(inlineOf(slides[opening]!.name))}</h1>}
+      {sections}
+    </div>
+  );
 }

@@ -1,37 +1,47 @@
 import { translate } from '../../../../app/i18n/index.ts';
 import { navigate, pageState, SCRIPTED, setPage, store, toView, viewUs } from '../../../../app/state/index.ts';
-import { isCutOff } from '../../../../app/export/figure.ts';
-import { stageElement } from '../../../../app/export/picture.ts';
+import { isCutOff, subjectElement } from '../../../../app/export/figure.ts';
+import { keyOfStage } from '../../../../app/export/picture.ts';
 import { settleStage } from '../../../../app/export/settle.ts';
 import { svgOf } from '../../../../app/export/svg/svg-of.ts';
 import { withTypefaces } from '../../../../app/export/svg/typefaces.ts';
+import { playerOf } from '../deck-player.ts';
 
-/** The stage's heights in CSS pixels, from the one that fits two slides on a page. The width is in the style sheet. */
-const HEIGHTS = [560, 720, 900];
+/** The stage's heights in CSS pixels, tried in turn until the view fits. The width is in the style sheet. */
+const HEIGHTS = [480, 560, 720, 900];
 /** How often to wait for a slide's moment or story before giving up. Each wait takes at least 350 ms. */
 const MAX_WAITS = 100;
 
+export interface Picture {
+  /** A data URL. */
+  readonly url: string;
+  /** What each number in the picture stands for. */
+  readonly steps: readonly string[];
+}
+
 /**
- * Shows each slide and returns a picture of the stage for each, as a data URL. Then returns to what was shown before.
+ * Shows the slides at these indexes, and reports a figure of each. Then returns to what was shown before.
  * Throws if it is aborted or if a slide doesn't open.
  */
-export async function takePictures(signal: AbortSignal, onSlide: (index: number) => void): Promise<string[]> {
+export async function takePictures(
+  indexes: readonly number[],
+  signal: AbortSignal,
+  onPicture: (index: number, picture: Picture) => void,
+): Promise<void> {
   const restore = saveView();
-  const pictures: string[] = [];
   const root = document.documentElement;
   navigate({ mode: 'stage' }, SCRIPTED);
   root.classList.add('takes-pictures');
   try {
-    for (const index of store().deck.slides.keys()) {
-      onSlide(index);
+    for (const index of indexes) {
       for (const height of HEIGHTS) {
         root.style.setProperty('--picture-height', `${height}px`);
         await (height === HEIGHTS[0] ? showStill(index, signal) : settleStage(signal));
         if (!isCutOff()) break;
       }
-      pictures.push(`data:image/svg+xml,${encodeURIComponent(await withTypefaces(svgOf(stageElement())))}`);
+      const svg = await withTypefaces(svgOf(subjectElement(), { margin: 2 }));
+      onPicture(index, { url: `data:image/svg+xml,${encodeURIComponent(svg)}`, steps: keyOfStage() });
     }
-    return pictures;
   } finally {
     root.classList.remove('takes-pictures');
     root.style.removeProperty('--picture-height');
@@ -43,7 +53,7 @@ export async function takePictures(signal: AbortSignal, onSlide: (index: number)
 async function showStill(index: number, signal: AbortSignal): Promise<void> {
   const { deck, playback, replay, storyPlayer } = store();
   const { atUs, story, message, tempo } = deck.slides[index]!;
-  await deck.show(index);
+  await playerOf(store()).jumpTo(index);
   if (tempo !== undefined) {
     replay.pause();
     store().clock({ type: 'pause' });
@@ -73,7 +83,7 @@ function saveView(): () => Promise<void> {
   const { selected, view } = selection.getState();
   const { drawerOpen, drawerPanel } = settings.getState();
   return async () => {
-    if (shown) await deck.show(at);
+    if (shown) await playerOf(store()).jumpTo(at);
     else {
       storyPlayer.over();
       deck.leave();
