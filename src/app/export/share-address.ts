@@ -31,7 +31,7 @@ export type ShareLink =
   | { readonly status: 'loading' | 'too-long' | 'withheld' };
 
 function forAudience(session: SessionFile, included: Included): SessionFile {
-  const bookmarks = session.bookmarks?.map(({ notes, right, why, whyNot, ...slide }) => ({
+  const bookmarks = session.bookmarks?.map(({ notes, right, why, whyNot, translation: _, ...slide }) => ({
     ...slide,
     ...(included.notes && notes !== undefined ? { notes } : {}),
     ...(included.answers && right !== undefined ? { right, why, whyNot } : {}),
@@ -73,7 +73,9 @@ async function shareLinkAt(atUs: number | null, included: Included): Promise<Sha
   const { at, shown, open } = store().deck.state.getState();
   const { bookmarks = [] } = session;
   const isCut = included.isLive === true && isAnswerHidden(bookmarks, at, open);
-  const shared = forAudience(isCut ? upToSlide(session, at) : session, included);
+  // Showing slides leaves branches behind, which mean nothing to the recipient. Each slide has its own log.
+  const futures = at >= 0 ? undefined : session.futures;
+  const shared = forAudience(isCut ? upToSlide(session, at) : { ...session, futures }, included);
   const link = await shareLink(included.env ? shared : imported.hideIn(shared));
   if (link === undefined) return { status: 'too-long' };
   if (included.fromStart && bookmarks.length > 0)

@@ -47,7 +47,12 @@ export function FollowedSlide() {
   if (!slide) return null;
   // A student's commands run in the shared cluster, which lacks the objects of a slide's own. A cover hides which it is.
   const isAboutShared = cluster === undefined && (open || !slides[at]?.covered);
-  const content = slideContent({ ...slide, images: current?.images }, language, {
+  // Polls go by the teacher's wording, so only what is shown is translated.
+  const translated = slides.map((one) =>
+    one.translation?.language === language ? { ...one, ...one.translation } : one,
+  );
+  const own = audienceSlide(translated, at, open)!;
+  const content = slideContent({ ...own, images: current?.images }, language, {
     votes: asked && !closed ? undefined : votes,
     revealedVotes,
     ...(student && isAboutShared && { run: press }),
@@ -57,7 +62,7 @@ export function FollowedSlide() {
     if (block.kind !== 'question' || !view || !asked || closed) return [block];
     if (!student) return [block, { kind: 'note', text: t('poll.joinFirst') }];
     const poll = pollIdOf(asked);
-    const vote = <Vote poll={poll} student={student} choices={asked.choices} counted={choice} />;
+    const vote = <Vote poll={poll} student={student} choices={own.question!.choices} counted={choice} />;
     return [{ kind: 'figure', id: `${poll} ${round}`, content: vote }];
   });
   const closedText = choice === undefined ? t('poll.closed') : t('poll.closedWith', { letter: letterOf(choice) });

@@ -1,4 +1,4 @@
-import { showGuide } from '../../../app/shell/column/panes.ts';
+import { closePane, showGuide } from '../../../app/shell/column/panes.ts';
 import { hasLesson, type Store } from '../../../app/state/index.ts';
 import type { ServerFeed } from '../../../app/state/activities/server-feed.ts';
 import { pollsOf } from '../logic/polls.ts';
@@ -13,13 +13,15 @@ export function followSlides(store: Store, feed: ServerFeed): void {
     const slide = isAudience && store.session.isServed ? deck?.slides[deck.at] : undefined;
     const key = slide ? `${deck!.at} ${deck!.open} ${deck!.poll?.round}` : '';
     if (key === followed) return;
+    const isFirst = followed === '';
     followed = key;
     classroomState.setState(({ showsShared }) => ({
       followsSlide: slide !== undefined,
       showsShared: showsShared === 'always' ? 'always' : 'no',
     }));
     if (!slide || hasLesson(store.activity.current)) return;
-    // A student who is using the terminal or another panel is interrupted only by a question.
+    // Once the slides have begun, a student who is using the terminal or another panel is interrupted only by a question.
+    if (isFirst || !document.activeElement?.closest('.drawer')) closePane('drawer');
     if (!store.settings.getState().drawerOpen || pollsOf(deck!).asked) showGuide();
   };
   feed.subscribe(update);

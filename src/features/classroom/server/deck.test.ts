@@ -35,3 +35,11 @@ test('a slide without a cluster shows the shared one, unless the presenter has a
   expect(viewAt(slides, { at: 0, open: true }).cluster).toBeUndefined();
   expect(viewAt(slides, { at: 0, open: true, private: true }).cluster).toBe('withheld');
 });
+
+test("a translation's explanations stay hidden until the answer is revealed", () => {
+  const translation = { language: 'ko', name: 'Asked', why: 'Because', whyNot: ['', 'Wrong'] } as const;
+  const slides = [{ atUs: 0, name: 'Question', choices: ['A', 'B'], right: 0, translation }];
+  const [hidden, open] = [false, true].map((isOpen) => JSON.stringify(viewAt(slides, { at: 0, open: isOpen })));
+  expect([hidden, open]).toEqual([expect.not.stringMatching(/Because|Wrong/), expect.stringMatching(/Because.*Wrong/)]);
+  expect(hidden).toContain('Asked');
+});

@@ -27,6 +27,8 @@ export function askedPhase({ slides, position, polls }: ClassState): DeckView['p
   return poll && { closed: poll.closed, round: poll.round };
 }
 
+const NO_EXPLANATIONS = { why: undefined, whyNot: undefined };
+
 /** The deck for the presenter or for the audience. A field of a slide stays hidden unless it's listed here. */
 export function deckView(state: ClassState, isPresenter: boolean): DeckView {
   const { slides, position } = state;
@@ -37,7 +39,9 @@ export function deckView(state: ClassState, isPresenter: boolean): DeckView {
     const { atUs, name, text, show, selected, panel, choices, covered, predict, reveal } = slide;
     const { right, why, whyNot } = [current?.question, current?.revealed].find((question) => question?.at === at) ?? {};
     const stage = { view: slide.view, subject: slide.subject, message: slide.message };
-    return { atUs, name, text, show, selected, panel, choices, covered, predict, reveal, right, why, whyNot, ...stage };
+    const translation = slide.translation && { ...slide.translation, ...(right === undefined && NO_EXPLANATIONS) };
+    const answer = { right, why, whyNot };
+    return { atUs, name, text, show, selected, panel, choices, covered, predict, reveal, translation, ...answer, ...stage };
   });
   return { ...view, slides: shown, cluster: audienceCluster(state), poll: askedPhase(state) };
 }

@@ -118,3 +118,14 @@ test('clearing a poll discards both votes, and opens the first one again', () =>
   polls.answer('q', 'bo', 1, 'bo');
   expect(polls.view('q', 'ada')).toEqual({ counts: [0, 1] });
 });
+
+test("the votes on a class's slides are cleared at once, and an activity's predictions stay", async () => {
+  const polls = new Polls();
+  const ids = ['slide-1-a', 'slide-7-b', 'shops-1'];
+  for (const id of ids) {
+    polls.open(id, 2);
+    polls.answer(id, 'ada', 1, '192.0.2.1');
+  }
+  await pollRoutes(polls).request('/', { method: 'DELETE' });
+  expect(ids.map((id) => polls.counts(id)![1])).toEqual([0, 0, 1]);
+});

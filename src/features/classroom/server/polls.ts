@@ -80,6 +80,11 @@ export class Polls {
     this.save(id);
   }
 
+  /** Discards the votes on slides. An activity's predictions belong to its round, and stay. */
+  clearSlides(): void {
+    for (const id of this.polls.keys()) if (id.startsWith('slide-')) this.change(id, { clear: true });
+  }
+
   /** Everything about a poll that exists, with the answers of `voter`. */
   view(id: string, voter = ''): PollView {
     const { choices, answers, firstAnswers, closed, round, solution } = this.polls.get(id)!;
@@ -143,7 +148,8 @@ export const voterOf = (student: string): string => `student:${student}`;
 
 /**
  * `PUT /ID {choices, ...}` starts or changes a poll, `PUT /ID/answers/VOTER {choice}` votes, and `GET /ID` returns the
- * counts. In a class, only members vote, and only the teacher gets the counts of an open vote.
+ * counts. `DELETE /` clears the votes on a class's slides. In a class, only members vote, and only the teacher gets the
+ * counts of an open vote.
  */
 export function pollRoutes(polls = new Polls(), isClass = false): Hono<Env> {
   const app = new Hono<Env>();
@@ -151,6 +157,7 @@ export function pollRoutes(polls = new Polls(), isClass = false): Hono<Env> {
     const value = c.req.param(name) ?? '';
     return ID.test(value) ? value : undefined;
   };
+  app.delete('/', (c) => (polls.clearSlides(), c.json({})));
   app.put('/:poll', async (c) => {
     const [id, { choices, ...rest }] = [named(c, 'poll'), await bodyOf(c)];
     if (id === undefined) return c.json({ error: 'poll: must be up to 64 letters, digits, - and _' }, 400);

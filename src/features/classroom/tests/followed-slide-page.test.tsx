@@ -24,3 +24,15 @@ test("a student can run a slide's command only if the slide is about the shared 
   });
   expect(buttons).toEqual([1, 0, 0]);
 });
+
+test("a student reads a slide and its choices in their page's language", async () => {
+  await openApp();
+  await Promise.all([loadTexts(), classroomTexts.load()]);
+  const { options } = store();
+  onTestFinished(() => void Object.assign(options, { feed: undefined }));
+  const translation = { language: 'en', name: 'Who starts it?', choices: ['The kubelet', 'Nobody'] };
+  const slides = [{ atUs: 0, name: '누가 시작할까요?', choices: ['하나', '둘'], translation }];
+  const facts = { class: { role: 'student', student: { id: 'ada' } }, deck: { slides, at: 0, count: 1, open: false } };
+  Object.assign(options, { feed: createStore()(() => facts) });
+  expect(render(<FollowedSlide />).container).toHaveTextContent(/Who starts it\?.*The kubelet.*Nobody/);
+});

@@ -45,10 +45,17 @@ function freeId(base: string, slides: readonly OwnBookmark[]): string {
 const changed = (slide: OwnBookmark, changes: SlideChanges): OwnBookmark =>
   tidySlide({ ...slide, ...changes } as OwnBookmark);
 
+const wordsOf = ({ name, text, choices, why, whyNot }: OwnBookmark): string =>
+  JSON.stringify([name, text, choices, why, whyNot]);
+
 export function changeSlide({ deck }: Store, index: number, changes: SlideChanges): void {
   // An edited placeholder becomes the user's own slide, so that nothing replaces it.
   const own = isPlaceholder(deck.slides[index]) ? { subject: undefined, ...changes } : changes;
-  deck.put(withClusters(deck.slides).map((slide, at) => (at === index ? changed(slide, own) : slide)));
+  const edit = (slide: OwnBookmark): OwnBookmark => {
+    const next = changed(slide, own);
+    return wordsOf(next) === wordsOf(slide) ? next : changed(next, { translation: undefined });
+  };
+  deck.put(withClusters(deck.slides).map((slide, at) => (at === index ? edit(slide) : slide)));
 }
 
 /** Gives a slide another view, of the open cluster. */

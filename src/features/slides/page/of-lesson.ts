@@ -136,6 +136,15 @@ function slideOf(lesson: LoadedLesson, at: number, visit: Visit, language: Langu
   });
 }
 
+/** In a class, each student reads a slide in their own language. A slide has room for only one set of images. */
+function slideFor(page: Store, ...[lesson, at, visit, own]: Parameters<typeof slideOf>): OwnBookmark {
+  const slide = slideOf(lesson, at, visit, own);
+  const language = own === 'en' ? 'ko' : 'en';
+  if (!page.options.feed?.getState().class || !lesson.translation || slide.images) return slide;
+  const { name, text, choices, why, whyNot } = slideOf(lesson, at, visit, language);
+  return name === '' ? slide : { ...slide, translation: { language, name, text, choices, why, whyNot } };
+}
+
 /** Only the Cluster view draws a message. In another view, the slide shows the moment when it has been handled. */
 function drawnVisit(step: Step, visit: Visit, { marks }: Store): Visit {
   const { message, ...rest } = visit;
@@ -156,7 +165,7 @@ async function play(
   const visit = { us: before?.atUs ?? 0, values: {} };
   if (before && !lesson.steps.slice(from, to).some(isPlayed))
     return Array.from({ length: to - from }, (_, index) => ({
-      ...slideOf(lesson, from + index, visit, language),
+      ...slideFor(page, lesson, from + index, visit, language),
       cluster: before.cluster,
     }));
   const playthrough = new Playthrough(
@@ -171,7 +180,7 @@ async function play(
       if (one.message && one.message.receivedUs >= us) break;
       const at = from + slides.length;
       const pictured = { ...one, us: playthrough.visits[picturedAt(lesson, at)]!.us };
-      slides.push(slideOf(lesson, at, drawnVisit(lesson.steps[at]!, pictured, recorder.store), language));
+      slides.push(slideFor(page, lesson, at, drawnVisit(lesson.steps[at]!, pictured, recorder.store), language));
     }
     const { cluster } = recorder;
     return slides.map((slide) => ({ ...slide, cluster }));
