@@ -11,6 +11,7 @@ import { shareFeature } from './share/feature.ts';
 import { slidesFeature } from './slides/feature.ts';
 import { stormFeature } from './storm/feature.ts';
 import { storyFeature } from './story/feature.ts';
+import { teachFeature } from './teach/feature.ts';
 
 /**
  * The page's features. Each comes after those that it depends on. The order also decides where their entries go in
@@ -26,6 +27,7 @@ export const features: readonly Feature[] = [
   importFeature,
   drillFeature,
   classroomFeature,
+  teachFeature,
   stormFeature,
   rolesFeature,
   experimentsFeature,

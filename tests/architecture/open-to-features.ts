@@ -93,7 +93,7 @@ export const openToFeatures: readonly string[] = [
   'app/shell/column/panes.ts',
   'app/shell/palette/choice.ts',
   'app/shell/rail/learn-link.ts',
-  'app/shell/teach/TeachSection.tsx',
+  'app/shell/teach/',
 
   // Dropped files, links and the browser's history.
   'app/shell/files/apply-manifest.ts',

@@ -44,6 +44,7 @@ test('names are read as one word, and the guide can be reached from the top of t
 test('Teach and the list of lessons pass the accessibility checks', async () => {
   const { page } = await kubeglass.open(firstVisit, '');
   await page.getByRole('tab', { name: 'Teach' }).click();
+  await page.getByText('Other slides').press('Enter');
   const choose = page.getByRole('button', { name: 'Choose a lesson' });
   await choose.waitFor();
   expect(await findings(page)).toEqual([]);

@@ -11,11 +11,10 @@ test("the features' entries have their places in the menus, the palette and the 
   expect(await offers()).toEqual(['Power off node-2', 'Start the course', 'Try your own YAML']);
 
   await app.user.click(await screen.findByRole('button', { name: 'More' }));
-  expect(textsOf(await screen.findAllByRole('menuitem')).slice(0, 10)).toEqual([
+  expect(textsOf(await screen.findAllByRole('menuitem')).slice(0, 9)).toEqual([
     'Command paletteCtrl K',
     'Share',
     'PresentF',
-    'Make slides',
     'Presenter notes',
     'Build a cluster …',
     'Sessions …',

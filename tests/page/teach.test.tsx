@@ -1,4 +1,4 @@
-import { fireEvent, screen, waitFor } from '@testing-library/react';
+import { fireEvent, screen } from '@testing-library/react';
 import { expect, test } from 'vitest';
 import manual from '../../docs/CLASSROOM.md?raw';
 import { pageState } from '../../src/app/state/index.ts';
@@ -14,14 +14,11 @@ async function dropOnStage(text: string): Promise<void> {
   fireEvent.drop(await find('figure', 'Cluster view'), { dataTransfer });
 }
 
-test("Teach has the manual's command for a class, and presents the lecture with one click", async () => {
+test("Teach has the manual's command for a class", async () => {
   await openApp();
   await click('tab', 'Teach');
-  const command = (await find('group', 'Live class')).querySelector('code')!.textContent.trim();
+  const command = (await find('group', 'Count votes with a live class')).querySelector('code')!.textContent.trim();
   expect(manual.split(/\r?\n/)).toContain(command);
-  await press('Present the lecture');
-  await waitFor(() => expect(pageState.getState().presenting).toBe(true));
-  await region(/^Slide 1 of/);
 });
 
 test('a lesson is found by chapter or search, previewed and opened as slides', async () => {
@@ -42,6 +39,7 @@ test('a lesson is found by chapter or search, previewed and opened as slides', a
 test('long homework is a file that a student opens, and its guide counts the steps that are graded', async () => {
   await openApp();
   await click('tab', 'Teach');
+  await press(/Homework/);
   await press('Hand out');
   await click('radio', /^Rolling updates/);
   await press('Use this lesson');

@@ -96,6 +96,7 @@ test("a link to a changed lesson's goal keeps the earlier cluster too", async ()
 test('a teacher who chooses the changed lesson can grade with the version that was handed out', async () => {
   await openApp();
   await click('tab', 'Teach');
+  await press(/Homework/);
   await press('Hand out');
   const dialog = await screen.findByRole('dialog');
   const files = [new File([textOf('nine-steps-Bo.json')], 'Bo.json'), new File([source], 'nine-steps.md')];

@@ -101,6 +101,9 @@ export interface SlotProps {
   readonly learnPanel: { readonly onDone: () => void };
   /** A `TeachSection` of the Teach panel. */
   readonly teachPanel: object;
+  /** In the bar below the stage while presenting: after the slide's controls, and among the icons. */
+  readonly presenterBar: object;
+  readonly presenterTools: object;
   /** Above the items of the Build panel. */
   readonly buildPanel: object;
   /** Below the faults of the Break panel. */
@@ -137,11 +140,10 @@ export interface GuideSource {
   readonly editedIn?: Settings['railTab'];
 }
 
+/** A panel that is opened from the Teach panel, and has no tab of its own. */
 export interface RailTab {
   readonly id: Settings['railTab'];
   readonly label: () => string;
-  /** An open tab is always listed. */
-  readonly useIsListed: () => boolean;
   readonly View: ComponentType;
 }
 

@@ -54,9 +54,8 @@ export const classroomFeature: Feature = {
   },
   slots: {
     teachPanel: {
-      View: lazy(() => import('./page/TeachClass.tsx').then((module) => module.TeachClass), {
-        needs: [...withShopText.needs, teachTexts],
-      }),
+      View: lazy(() => import('./page/TeachClass.tsx').then((module) => module.TeachClass), { needs: [teachTexts] }),
+      useIsShown: () => useStore(classroomState, (state) => !state.hasClass),
     },
     belowTopBar: {
       View: lazy(() => import('./page/Classroom.tsx').then((module) => module.Classroom), withShopText),

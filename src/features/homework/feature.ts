@@ -30,10 +30,6 @@ export const homeworkFeature: Feature = {
     },
   },
   slots: {
-    teachPanel: {
-      id: 'homework',
-      View: lazy(() => import('./page/TeachHomework.tsx').then((module) => module.TeachHomework)),
-    },
     aboveGuide: {
       View: lazy(() => import('./page/HomeworkGuide.tsx').then((module) => module.HomeworkGuide), withText),
       useIsShown: () => ['homework', 'hand-in'].includes(useCurrentActivity().kind),

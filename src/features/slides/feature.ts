@@ -1,7 +1,7 @@
 import { useStore } from 'zustand';
 import { translate } from '../../app/i18n/index.ts';
 import type { Feature } from '../../app/feature-api/feature.ts';
-import { navigate, pageState, store } from '../../app/state/index.ts';
+import { navigate, pageState } from '../../app/state/index.ts';
 import { lazy, lazyAction, lazyModule } from '../../app/ui/lazy.tsx';
 import { presenterActions, presentLesson } from './page/actions.ts';
 import { useSlide } from './page/useSlide.ts';
@@ -39,7 +39,7 @@ export const slidesFeature: Feature = {
   },
   slots: {
     teachPanel: {
-      before: 'homework',
+      id: 'slides',
       View: lazy(() => import('./page/TeachSlides.tsx').then((module) => module.TeachSlides)),
     },
     overStage: {
@@ -54,7 +54,6 @@ export const slidesFeature: Feature = {
   railTab: {
     id: 'slides',
     label: () => translate('slidesMenu')('tab'),
-    useIsListed: () => useStore(store().playback, (state) => state.ownBookmarks.length > 0),
     View: lazy(() => import('./page/SlidesPanel.tsx').then((module) => module.SlidesPanel)),
   },
   menus: {
@@ -62,7 +61,9 @@ export const slidesFeature: Feature = {
       presenterActions()
         .slice(0, 1)
         .map((present) => ({ ...present, icon: 'present' })),
-    more: () => presenterActions().map((action) => ({ ...action, before: 'cluster' })),
+    // Slides are found under Teach.
+    more: () =>
+      presenterActions().flatMap((action) => (action.id === 'slides' ? [] : { ...action, before: 'cluster' })),
   },
   palette: lazyModule(() => import('./page/palette.ts').then((module) => module.slidesChoices)),
   links: {

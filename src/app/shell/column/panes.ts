@@ -116,6 +116,8 @@ function followRequests(): (() => void)[] {
 
 function useGuideContent(railTab: Settings['railTab']): PaneFacts['guide'] {
   const roles = useOpenSources().flatMap(({ role, editedIn }) => (editedIn === railTab ? [] : role));
+  // The running order needs the whole column, and a teacher opens it between the parts of a class.
+  if (railTab === 'teach') return 'status';
   if (roles.includes('story')) return 'story';
   if (roles.includes('lesson')) return 'lesson';
   return roles.includes('activity') || isEditor(railTab) ? 'activity' : 'status';

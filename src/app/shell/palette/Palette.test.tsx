@@ -34,7 +34,7 @@ test('a search for the lecture finds it first', async () => {
   await loadTexts();
   render(<Palette actions={actions} onClose={() => undefined} />);
   await userEvent.type(screen.getByRole('combobox'), 'lecture');
-  expect(screen.getAllByRole('option')[0]).toHaveTextContent('Open the 45-minute lecture');
+  expect(screen.getAllByRole('option')[0]).toHaveTextContent('Open the lecture');
 });
 
 test('a question shows its answer, and Enter opens the scenario that shows it', async () => {

@@ -5,6 +5,7 @@ import { useTexts } from '../../i18n/index.ts';
 import { navigate, pageState, store, type Settings } from '../../state/index.ts';
 import { lazy } from '../../ui/lazy.tsx';
 import { contributions } from '../../feature-api/index.ts';
+import type { RailTab } from '../../feature-api/feature.ts';
 import { slotCode } from '../../feature-api/Slot.tsx';
 import { useMayTeach } from '../teach/useMayTeach.ts';
 import { RailClose } from './RailClose.tsx';
@@ -30,6 +31,7 @@ export interface RailPanelProps {
 }
 
 const closeRail = (): void => store().settings.getState().change({ railTab: '' });
+const addedPanel = (tab: string): RailTab | undefined => contributions('railTab').find(({ id }) => id === tab);
 
 interface RailProps {
   /** Whether the column shows the open tab's panel. */
@@ -45,11 +47,10 @@ export function Rail({ isShown, onOpen }: RailProps) {
   const { t } = useTexts('shell');
   const railTab = useStore(store().settings, (settings) => settings.railTab);
   const isExploring = useStore(pageState, ({ mode }) => mode === 'explore');
-  const added = contributions('railTab').filter((tab) => tab.useIsListed() || tab.id === railTab);
   const mayTeach = useMayTeach();
-  const own = TABS.filter((id) => id !== 'teach' || mayTeach);
-  const tabs = [...own.map((id) => ({ id, label: () => t(`rail.tabs.${id}`) })), ...added];
+  const tabs = TABS.filter((id) => id !== 'teach' || mayTeach);
   const current = isExploring ? 'explore' : isShown ? railTab : '';
+  const marked = addedPanel(current) ? 'teach' : current;
   const select = (event: SyntheticEvent, id: 'explore' | Settings['railTab']): void => {
     event.preventDefault();
     if (id !== 'explore' && id !== current) {
@@ -65,20 +66,20 @@ export function Rail({ isShown, onOpen }: RailProps) {
     if (id === 'explore') navigate({ mode: isExploring ? 'stage' : 'explore' });
   };
   return (
-    <Tabs.Root asChild activationMode="manual" value={current}>
+    <Tabs.Root asChild activationMode="manual" value={marked}>
       <nav className="rail" aria-label={t('rail.name')}>
         <Tabs.List className="tabs__list" aria-label={t('rail.name')}>
-          {tabs.map(({ id, label }) => (
+          {tabs.map((id) => (
             <Tabs.Trigger
               key={id}
               value={id}
               id={`rail-${id}`}
               className="tabs__tab"
-              aria-controls={id === current && !isExploring ? PANEL_ID : undefined}
+              aria-controls={id === marked && !isExploring ? PANEL_ID : undefined}
               aria-description={id === 'explore' ? t('rail.exploreHint') : undefined}
               onClick={(event) => select(event, id)}
             >
-              {label()}
+              {t(`rail.tabs.${id}`)}
             </Tabs.Trigger>
           ))}
         </Tabs.List>
@@ -92,14 +93,14 @@ export function RailPanel({ isSheet }: { readonly isSheet: boolean }) {
   const { t } = useTexts('shell');
   const tab = useStore(store().settings, (settings) => settings.railTab);
   if (tab === '') return null;
-  const added = contributions('railTab').find(({ id }) => id === tab);
+  const added = addedPanel(tab);
   const name = added?.label() ?? t(`rail.tabs.${tab as (typeof TABS)[number]}`);
   const sheet = isSheet ? { close: closeRail } : undefined;
   // The stage beside a panel has its own uses for Escape.
   const passesEscape = (target: Element): boolean => !isSheet && target.closest('#stage') !== null;
-  const close = <RailClose tab={tab} name={name} onClose={closeRail} passesEscape={passesEscape} />;
+  const close = <RailClose tab={added ? 'teach' : tab} name={name} onClose={closeRail} passesEscape={passesEscape} />;
   return (
-    <div key={tab} id={PANEL_ID} className="rail__panel" role="tabpanel" aria-labelledby={`rail-${tab}`} tabIndex={-1}>
+    <div key={tab} id={PANEL_ID} className="rail__panel" role="tabpanel" aria-label={name} tabIndex={-1}>
       {tab === 'learn' ? <LearnPanel onDone={closeRail}>{close}</LearnPanel> : close}
       {tab === 'build' && <BuildPanel sheet={sheet} />}
       {tab === 'break' && <BreakPanel sheet={sheet} />}

@@ -1,24 +1,12 @@
 import type { ReactNode } from 'react';
 import './teach.css';
 
-interface TeachSectionProps {
-  readonly icon: ReactNode;
-  readonly title: string;
-  readonly text: string;
-  /** Its actions. */
-  readonly children: ReactNode;
-}
-
-/** One way to teach, in the Teach panel. */
-export function TeachSection({ icon, title, text, children }: TeachSectionProps) {
+/** A folded section below the running order, in the Teach panel. */
+export function TeachSection({ title, children }: { readonly title: string; readonly children: ReactNode }) {
   return (
-    <div className="teach" role="group" aria-label={title}>
-      <h2>
-        {icon}
-        {title}
-      </h2>
-      <p>{text}</p>
+    <details className="teach" aria-label={title}>
+      <summary>{title}</summary>
       <div className="teach__actions">{children}</div>
-    </div>
+    </details>
   );
 }

@@ -59,6 +59,7 @@ export type StateKey =
   | 'kubeglass.probe'
   | 'kubeglass.lessons.unreadable'
   | 'kubeglass.lent-slides'
+  | 'kubeglass.running-order'
   | 'kubeglass.visited'
   | `kubeglass.poll.${string}`
   | 'kubeglass.voter'

@@ -1,9 +1,11 @@
+import { useStore } from 'zustand';
 import type { ClassView, Student } from '../../../protocol/index.ts';
 import { useTexts } from '../../../app/i18n/index.ts';
 import { navigate, store } from '../../../app/state/index.ts';
 import { CONTROL_API } from './server-request.ts';
 import { Button, Icon } from '../../../app/ui/index.ts';
 import { pollsOf } from '../logic/polls.ts';
+import type { TeacherView } from './JoinCode.tsx';
 import { returnToClass } from './return-to-class.ts';
 import { ShopsButton, ShopsStatus } from './shops/ShopsButton.tsx';
 import { shopsIn } from './shops/show.ts';
@@ -15,23 +17,36 @@ const openDialog = (): void => navigate({ dialog: 'class' });
 export function ClassBar({ view }: { readonly view: ClassView }) {
   const { t } = useTexts('classroom');
   const isPrivate = usePrivate();
+  const hasSlides = useStore(store().playback, (state) => state.ownBookmarks.length > 0);
+  // Slides have their own cluster, but a teacher who opens them hasn't left the class.
+  if (view.role === 'teacher' && (!isPrivate || hasSlides)) return <TeacherBar view={view} isPrivate={isPrivate} />;
   return (
     <section className={isPrivate ? 'class-bar class-bar--private' : 'class-bar'} aria-label={t('class')}>
       {isPrivate ? <PrivateCluster /> : view.role === 'student' && <Identity {...view.student} />}
       {!isPrivate && view.role === 'guest' && <p>{t('bar.guest')}</p>}
-      {!isPrivate && view.role === 'teacher' && (
-        <p>
-          <b>{t('bar.code', { code: view.code })}</b>
-          <span>{t('connected', { count: view.students.filter(({ connected }) => connected).length })}</span>
-          {view.shops && <ShopsStatus shops={view.shops} />}
-        </p>
-      )}
       {!isPrivate && <ShopsButton view={view} />}
       {view.role !== 'student' && (
-        <Button look={isPrivate || view.role === 'teacher' ? 'plain' : 'primary'} onClick={openDialog}>
+        <Button look={isPrivate ? 'plain' : 'primary'} onClick={openDialog}>
           {t(view.role === 'guest' ? 'join.submit' : 'view.title')}
         </Button>
       )}
+    </section>
+  );
+}
+
+function TeacherBar({ view, isPrivate }: { readonly view: TeacherView; readonly isPrivate: boolean }) {
+  const { t } = useTexts('classroom');
+  return (
+    <section className="class-bar" aria-label={t('class')}>
+      <p>
+        <b>{t('bar.code', { code: view.code })}</b>
+        <span>{t('connected', { count: view.students.filter(({ connected }) => connected).length })}</span>
+        {view.shops && <ShopsStatus shops={view.shops} />}
+        {isPrivate && <span>{t('bar.slides')}</span>}
+      </p>
+      {isPrivate && <Button onClick={returnToClass}>{t('bar.shared')}</Button>}
+      {(view.shops || !isPrivate) && <ShopsButton view={view} look={view.shops ? 'primary' : 'plain'} />}
+      <Button onClick={openDialog}>{t('view.title')}</Button>
     </section>
   );
 }

@@ -24,6 +24,7 @@ const rowOf = (source: string): string =>
 test('graded homework goes from hand-out to CSV, with an honest, a partial and a cheating hand-in', async () => {
   const app = await openApp();
   await click('tab', 'Teach');
+  await press(/Homework/);
   await press('Hand out');
   await drop({ 'quiz.md': example });
   const { hash } = new URL(((await find('textbox', 'Homework link')) as HTMLInputElement).value);
@@ -66,6 +67,7 @@ test('graded homework goes from hand-out to CSV, with an honest, a partial and a
   const copied = JSON.stringify({ ...(JSON.parse(honest) as HandIn), name: 'Cy', studentId: '009', seed });
   await press('Leave');
   await click('tab', 'Teach');
+  await press(/Homework/);
   await press('Hand out');
   await drop({ 'honest.json': honest, 'partial.json': partial.replace('"007"', '"008"'), 'copied.json': copied });
   await shows('Graded 3 of 3');
@@ -91,6 +93,7 @@ test('graded homework goes from hand-out to CSV, with an honest, a partial and a
 test('exam tasks become homework, whose original is kept when the next one replaces it', async () => {
   const app = await openApp();
   await click('tab', 'Teach');
+  await press(/Homework/);
   await press('Hand out');
   await press('Choose exam tasks');
   expect(await find('button', 'Create homework')).toBeDisabled();

@@ -31,6 +31,7 @@ async function openElsewhere(app: App, hash: string): Promise<void> {
 
 async function handOut(): Promise<{ readonly link: string; readonly original: string }> {
   await click('tab', 'Teach');
+  await press(/Homework/);
   await press('Hand out');
   await drop({ 'example.md': example });
   return { link: await linkIn('Homework link'), original: await download('Download the original') };
@@ -202,6 +203,7 @@ test.each(Object.keys(waysOn))("after a command in a stale tab, %s leads to the 
 test("Hand out doesn't take a file that isn't a lesson for a hand-in", async () => {
   await openApp();
   await click('tab', 'Teach');
+  await press(/Homework/);
   await press('Hand out');
   await drop({ 'notes.md': '# Notes' });
   expect(await screen.findByText(/notes.md isn't a lesson/)).toBeVisible();

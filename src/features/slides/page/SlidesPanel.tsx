@@ -4,13 +4,12 @@ import { inlineOf, plainText } from '../../lesson/logic/index.ts';
 import { isAnswerHidden } from '../../../protocol/teaching/slide-audience.ts';
 import { translate, useLanguage, useTexts, type Language } from '../../../app/i18n/index.ts';
 import { navigate, store } from '../../../app/state/index.ts';
-import { Button, Icon } from '../../../app/ui/index.ts';
+import { Button, Icon, Menu } from '../../../app/ui/index.ts';
 import { isPlaceholder } from '../logic/placeholders.ts';
 import { completeDeck } from './complete-deck.ts';
 import { playerOf } from './deck-player.ts';
 import { defaultSlideName, currentView } from './current-view.ts';
 import { insertSlides, MAX_SLIDES, moveSlide } from './edit.ts';
-import { LectureButton } from './LectureButton.tsx';
 import { ReadySlides } from './ReadySlides.tsx';
 import { SlideFields } from './SlideFields.tsx';
 import { lazyAction } from '../../../app/ui/lazy.tsx';
@@ -75,6 +74,10 @@ export function SlidesPanel() {
           {t('present')}
         </Button>
       )}
+      <div className="slides__tools">
+        <ReadySlides />
+        {slides.length > 0 && <FileMenu />}
+      </div>
       <p className="rail__hint">{t(slides.length === 0 ? 'hint' : 'selectHint')}</p>
       <ol className="slides__list">
         {slides.map(({ name }, index) => (
@@ -102,9 +105,6 @@ export function SlidesPanel() {
           </li>
         ))}
       </ol>
-      {slides.length === 0 && <LectureButton />}
-      <ReadySlides />
-      {slides.length > 0 && <FileButtons />}
     </section>
   );
 }
@@ -114,19 +114,19 @@ function useCompletion(isIncomplete: boolean): void {
   useEffect(() => void (isIncomplete && completeDeck(store())), [isIncomplete]);
 }
 
-function FileButtons() {
+function FileMenu() {
   const { t } = useTexts('slides');
+  const items = [
+    { id: 'handout', label: t('handout'), onSelect: () => navigate({ dialog: 'handout' }) },
+    { id: 'save', label: t('save'), onSelect: () => void saveDeck() },
+    { id: 'edit', label: t('edit'), onSelect: () => void editDeck() },
+  ];
   return (
-    <>
-      <Button look="quiet" className="slides__ready" onClick={() => void saveDeck()}>
-        {t('save')}
+    <Menu items={items}>
+      <Button look="quiet" className="slides__ready">
+        {t('files')}
+        <Icon name="chevronDown" size={12} />
       </Button>
-      <Button look="quiet" className="slides__ready" onClick={() => void editDeck()}>
-        {t('edit')}
-      </Button>
-      <Button look="quiet" className="slides__ready" onClick={() => navigate({ dialog: 'handout' })}>
-        {t('handout')}
-      </Button>
-    </>
+    </Menu>
   );
 }

@@ -1,14 +1,17 @@
-import { GalleryVerticalEnd, Presentation } from 'lucide-react';
-import { useState } from 'react';
+import { useEffect, useState } from 'react';
+import { useStore } from 'zustand';
+import type { OwnBookmark } from '../../../protocol/index.ts';
+import { parseSessionFile } from '../../../protocol/sessions/session-file.ts';
+import { store } from '../../../app/state/index.ts';
 import { useTexts } from '../../../app/i18n/index.ts';
 import { closePane, openRail } from '../../../app/shell/column/panes.ts';
 import { TeachSection } from '../../../app/shell/teach/TeachSection.tsx';
 import { Button, enterFullScreen, leaveFullScreen } from '../../../app/ui/index.ts';
 import { pickLesson } from '../../lesson/page/editor/index.ts';
-import { LECTURE } from '../../lesson/page/index.ts';
 import { present } from './actions.ts';
 import { LessonDialog } from './LessonDialog.tsx';
-import { presentLesson } from './present-lesson.ts';
+import { playerOf } from './deck-player.ts';
+import { openSavedDeck, presentLesson } from './present-lesson.ts';
 
 async function startPresenting(key: string): Promise<void> {
   // Browsers allow full screen only right after a click, and the first slide can take longer.
@@ -22,29 +25,54 @@ async function browse(key: string): Promise<void> {
   if (await presentLesson(key)) openRail('slides');
 }
 
-/** The Teach panel's sections for the lecture, and for a lesson as slides. */
+interface SavedDeck {
+  readonly id: string;
+  readonly slides: readonly OwnBookmark[];
+}
+
+/** The saved sessions that have slides, the latest first. */
+async function savedDecks(): Promise<SavedDeck[]> {
+  const { session } = store();
+  await session.saveNow();
+  const entries = (await session.saved.list()).filter(({ disposable }) => !disposable);
+  const files = await Promise.all(entries.map(({ id }) => session.saved.peek(id).then(parseSessionFile)));
+  return files.flatMap((file, at) =>
+    file.ok && file.value.bookmarks?.length ? { id: entries[at]!.id, slides: file.value.bookmarks } : [],
+  );
+}
+
+async function browseSaved(id: string): Promise<void> {
+  if (!(await openSavedDeck(id))) return;
+  await playerOf(store()).jumpTo(0);
+  openRail('slides');
+}
+
+/** The Teach panel's section for any other deck: a lesson, a file, a new one, or one that is saved in this browser. */
 export function TeachSlides() {
-  const [{ t }, { t: tLecture }] = [useTexts('teachSlides'), useTexts('lecture')];
+  const [{ t }, { t: tSessions }] = [useTexts('teachSlides'), useTexts('sessions')];
   const [isChoosing, setChoosing] = useState(false);
+  const [decks, setDecks] = useState<readonly SavedDeck[]>([]);
+  const hasSlides = useStore(store().playback, (state) => state.ownBookmarks.length > 0);
+  // The list of sessions reports why they can't be read.
+  useEffect(() => void savedDecks().then(setDecks, () => undefined), []);
   const actions = [
     { label: t('open'), run: browse },
     { label: t('present'), run: startPresenting },
   ];
   return (
-    <>
-      <TeachSection icon={<Presentation />} title={t('lecture')} text={tLecture('about')}>
-        <Button look="primary" onClick={() => void startPresenting(LECTURE)}>
-          {t('presentLecture')}
-        </Button>
-        <Button onClick={() => void browse(LECTURE)}>{t('browse')}</Button>
-      </TeachSection>
-      <TeachSection icon={<GalleryVerticalEnd />} title={t('lessons')} text={t('about')}>
-        <Button aria-haspopup="dialog" onClick={() => setChoosing(true)}>
-          {t('choose')}
-        </Button>
-        <Button onClick={() => pickLesson((key) => void browse(key))}>{t('file')}</Button>
-      </TeachSection>
+    <TeachSection title={t('title')}>
+      <p>{t('about')}</p>
+      <Button aria-haspopup="dialog" onClick={() => setChoosing(true)}>
+        {t('choose')}
+      </Button>
+      <Button onClick={() => pickLesson((key) => void browse(key))}>{t('file')}</Button>
+      <Button onClick={() => openRail('slides')}>{t(hasSlides ? 'edit' : 'make')}</Button>
+      {decks.map(({ id, slides }) => (
+        <button key={id} type="button" className="link teach__deck" onClick={() => void browseSaved(id)}>
+          {tSessions('slides', { count: slides.length, first: slides[0]!.name })}
+        </button>
+      ))}
       {isChoosing && <LessonDialog actions={actions} onClose={() => setChoosing(false)} />}
-    </>
+    </TeachSection>
   );
 }

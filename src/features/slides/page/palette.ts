@@ -1,5 +1,6 @@
 import { translate, type Language } from '../../../app/i18n/index.ts';
 import type { Placed } from '../../../app/feature-api/arrange.ts';
+import { closePane } from '../../../app/shell/column/panes.ts';
 import { action, type Choice } from '../../../app/shell/palette/choice.ts';
 import { LECTURE } from '../../lesson/page/index.ts';
 import { presenterActions, presentLesson } from './actions.ts';
@@ -14,7 +15,8 @@ const ENTRIES = [
 export function slidesChoices(language: Language): (Choice & Placed)[] {
   const t = translate('lecture', language);
   const actions = presenterActions(language);
-  const lecture = action('lecture', t('open'), () => void presentLesson(LECTURE), ['teach', 'class', 'slides', 'deck']);
+  const openLecture = (): void => (closePane('rail'), void presentLesson(LECTURE));
+  const lecture = action('lecture', t('open'), openLecture, ['teach', 'class', 'slides', 'deck']);
   const openOverview = (): void => navigate({ dialog: 'slideOverview' });
   const overview = action('slide-overview', translate('present', language)('overview'), openOverview, [
     'slide',

@@ -20,6 +20,8 @@ import { cutAt } from '../../../protocol/teaching/slide-audience.ts';
 import { slidesOfLesson, startOfDeck, type MadeSlides, type MakeOptions } from './of-lesson.ts';
 import { markCluster, returnToCluster } from '../../../app/state/activities/activity-switch.ts';
 import { noteVisit } from '../../../app/state/navigation/cluster-visit.ts';
+import { startSession, whenLoaded } from '../../../app/state/time/waiting.ts';
+import { parseSessionFile } from '../../../protocol/sessions/session-file.ts';
 import { isDeck, type Visit } from '../../lesson/logic/index.ts';
 
 /** Something that slides can be made of. */
@@ -94,6 +96,22 @@ async function openDeck(slides: readonly OwnBookmark[]): Promise<boolean> {
   if (!(await startAndWait(store(), sessionOf(slides)))) return false;
   await deck.show(0);
   return true;
+}
+
+/** Opens the saved session with this ID in this browser only, unless it's open. Resolves to whether it has slides. */
+export async function openSavedDeck(id: string): Promise<boolean> {
+  const { session, deck } = store();
+  if (id !== session.saved.present) {
+    const read = await session.saved.read(id).catch(() => undefined);
+    const file = parseSessionFile(read?.session);
+    if (!file.ok) return false;
+    store().activity.endLesson();
+    navigate({ mode: 'stage' });
+    const origin = session.isServed ? 'lesson' : undefined;
+    if (!(await startSession(store(), file.value, { place: read?.place, origin, paused: true }))) return false;
+    await whenLoaded(store());
+  }
+  return deck.slides.length > 0;
 }
 
 /** Like `make`, with a notice that stays while it works. */

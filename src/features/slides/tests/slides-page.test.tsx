@@ -11,8 +11,8 @@ import { channelOf, type StageWord } from '../page/presenter/channel.ts';
 async function openSlidesPanel(): Promise<{ app: App; panel: HTMLElement }> {
   const app = await openApp({ first: true, hash: '#start=shop' });
   await app.command({ type: 'pause' });
-  await press('More');
-  await click('menuitem', 'Make slides');
+  await click('tab', 'Teach');
+  await press('Make slides');
   return { app, panel: await region('Slides') };
 }
 
@@ -64,7 +64,7 @@ test('five slides are made, reordered and shown with PageDown alone, and the not
   const titles = [...panel.querySelectorAll('.slides__name span')].map((title) => title.textContent);
   expect(titles).toEqual(['The shop is open', 'What is a machine?', 'Too early', 'Who notices first?', 'The end']);
 
-  await press('Present', panel);
+  await press('Present from the start', panel);
   const sent = await openNotes();
   const isShown = async (place: number, title: string, notes: string): Promise<HTMLElement> => {
     await waitFor(() => expect(sent()?.slide).toMatchObject({ at: place, notes }));

@@ -9,7 +9,13 @@ import { shopsIn, showShops } from './show.ts';
 import { usePrivate } from '../use-server.ts';
 
 /** Offers the activity to the teacher, and leads anyone back to it while it runs. */
-export function ShopsButton({ view }: { readonly view: ClassView }) {
+export function ShopsButton({
+  view,
+  look = 'primary',
+}: {
+  readonly view: ClassView;
+  readonly look?: 'primary' | 'plain';
+}) {
   const { t } = useTexts('shops');
   const shops = shopsIn(view);
   if (!shops && view.role !== 'teacher') return null;
@@ -19,7 +25,7 @@ export function ShopsButton({ view }: { readonly view: ClassView }) {
     showShops(true);
   };
   return (
-    <Button look="primary" className={shops && 'class-bar__back'} onClick={open}>
+    <Button look={look} className={shops && 'class-bar__back'} onClick={open}>
       {t(!shops ? 'title' : view.role === 'teacher' ? 'backToShops' : 'backToShop')}
     </Button>
   );

@@ -33,12 +33,13 @@ test('phones answer a slide, and the projected page counts the answers beside th
   // The token has left the address bar, and a reload keeps the right to start a poll.
   expect(page.url()).toBe(`${server.url}/`);
   await page.reload();
-  await page.getByRole('button', { name: 'More' }).click();
-  await page.getByRole('menuitem', { name: 'Make slides' }).click();
+  await page.getByRole('tab', { name: 'Teach' }).click();
+  await page.getByText('Other slides').click();
+  await page.getByRole('button', { name: 'Make slides' }).click();
   await page.getByRole('button', { name: 'Add the current view' }).click();
   await page.getByRole('textbox', { name: 'Slide title' }).fill('Who notices first?');
   await page.getByRole('textbox', { name: 'Answer choices' }).fill('The scheduler\n* The node controller');
-  await page.getByRole('region', { name: 'Slides' }).getByRole('button', { name: 'Present', exact: true }).click();
+  await page.getByRole('region', { name: 'Slides' }).getByRole('button', { name: 'Present from the start' }).click();
   await page.getByRole('region', { name: 'Slide 1 of 1' }).waitFor();
   await page.getByRole('button', { name: 'QR code' }).click();
   const code = page.getByRole('region', { name: 'QR code for the link' });

@@ -18,6 +18,8 @@ export const classroom = {
     presenting: 'Your teacher is presenting.',
     asking: 'Your teacher is asking a question.',
     back: 'Back to class',
+    slides: 'Students see these slides only while you present.',
+    shared: "Show the class's cluster",
   },
   join: {
     title: 'Join the class',

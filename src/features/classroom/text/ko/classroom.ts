@@ -19,6 +19,8 @@ export const classroom: Translation<typeof english> = {
     private: '개인 클러스터',
     privateHint: '이 브라우저에서만 실행됩니다.',
     presenting: '강사가 발표 중입니다.',
+    slides: '이 슬라이드는 발표하는 동안에만 학생에게 보입니다.',
+    shared: '수업 클러스터 보기',
     asking: '강사가 질문하고 있습니다.',
     back: '수업으로 돌아가기',
   },

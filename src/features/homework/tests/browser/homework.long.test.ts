@@ -20,6 +20,7 @@ const openLink = (page: Page, link: string): Promise<void> =>
 test('homework is handed out, started, reloaded, handed in, graded in a worker and downloaded as CSV', async () => {
   const { page, complaints } = await kubeglass.open({ reducedMotion: true });
   await page.getByRole('tab', { name: 'Teach' }).click();
+  await page.getByRole('list', { name: 'Running order' }).getByText('Homework').click();
   await button(page, 'Hand out').click();
   const [chooser] = await Promise.all([page.waitForEvent('filechooser'), button(page, 'Open a lesson file').click()]);
   await chooser.setFiles(examplePath);

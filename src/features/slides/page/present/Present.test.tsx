@@ -35,7 +35,7 @@ test('the lecture is offered until there is something else to present', async ()
   await openStore();
   await loadTexts();
   render(<Present panes={['guide']} />);
-  const offer = screen.getByRole('button', { name: 'Open the 45-minute lecture' });
+  const offer = await screen.findByRole('button', { name: 'Present the lecture' });
   act(() => enterLesson('pod-dies'));
   expect(offer).not.toBeInTheDocument();
 });
@@ -70,4 +70,13 @@ test('the overview jumps to a slide, and does not project the answer to a predic
   expect(screen.getByRole('button', { name: '2 Answer to slide 1' })).toBeVisible();
   await userEvent.keyboard('{ArrowDown}{ArrowDown}{Enter}');
   expect(jumpTo.mock.calls).toEqual([[2]]);
+});
+
+test('the QR code closes when the presenter goes on', async () => {
+  await presentDeck();
+  render(<Present panes={['guide']} />);
+  await userEvent.keyboard('q');
+  expect(pageState.getState().dialog).toBe('classCode');
+  act(() => store().deck.state.setState({ at: 1 }));
+  expect(pageState.getState().dialog).toBeNull();
 });

@@ -1,6 +1,6 @@
 import { useCallback, useEffect, useEffectEvent, useLayoutEffect, useRef, useState, type MouseEvent } from 'react';
 import { useStore } from 'zustand';
-import { LectureButton } from '../LectureButton.tsx';
+import { Slot } from '../../../../app/feature-api/Slot.tsx';
 import { useTexts } from '../../../../app/i18n/index.ts';
 import { presentedTextSize } from '../../../../app/kit/look/viewport.ts';
 import { navigate, pageState, store, type Pane } from '../../../../app/state/index.ts';
@@ -20,7 +20,7 @@ import { useStillness } from './useStillness.ts';
 import { ColumnToggle } from '../../../../app/shell/column/ColumnToggle.tsx';
 import { closePane } from '../../../../app/shell/column/panes.ts';
 import { Clock } from '../../../../app/shell/timeline/TimeControls.tsx';
-import { findDialog, useOpenSources } from '../../../../app/feature-api/index.ts';
+import { findDialog } from '../../../../app/feature-api/index.ts';
 import { openNotes } from '../notes.ts';
 import { SlidePlace } from './SlidePlace.tsx';
 import { PlaybackButtons } from './PlaybackButtons.tsx';
@@ -33,6 +33,12 @@ import './present.css';
 const keepFocus = (event: MouseEvent): void => event.preventDefault();
 const leave = (): void => navigate({ presenting: false });
 const toggleCode = (): void => navigate({ dialog: pageState.getState().dialog === 'classCode' ? null : 'classCode' });
+
+/** The QR code covers the stage, and may be for a question that is over. Returns a function that stops this. */
+const closeCodeOnStep = (): (() => void) =>
+  store().deck.state.subscribe(({ at, open }, before) => {
+    if ((at !== before.at || open !== before.open) && pageState.getState().dialog === 'classCode') toggleCode();
+  });
 
 /** Closes a dialog, the drawer or the inspector, or else returns to the slide, or else stops presenting. */
 function closeTopmost(panes: readonly Pane[]): void {
@@ -58,6 +64,7 @@ export function Present({ panes }: { readonly panes: readonly Pane[] }) {
   const showNotes = (): void => (stayOnce(), openNotes());
   useKeyBindings('presenting', { n: showNotes });
   useEffect(keepPlace, []);
+  useEffect(closeCodeOnStep, []);
   return (
     <>
       <section className="presenter" aria-label={t('region')} onMouseDownCapture={keepFocus}>
@@ -66,7 +73,7 @@ export function Present({ panes }: { readonly panes: readonly Pane[] }) {
         <ColumnToggle />
         {count > 0 && <SlidePlace count={count} />}
         <PlaybackButtons hasDrawer={panes.includes('drawer')} />
-        <LectureOffer />
+        <Slot name="presenterBar" />
         <Clock />
         <IconButton
           className="presenter__desktop"
@@ -84,6 +91,7 @@ export function Present({ panes }: { readonly panes: readonly Pane[] }) {
         >
           <Icon name="laser" size={20} />
         </IconButton>
+        <Slot name="presenterTools" />
         {findDialog('classCode') && (
           <IconButton label={`${t('code')} (Q)`} onClick={toggleCode}>
             <Icon name="code" size={20} />
@@ -115,18 +123,6 @@ function useMinText(): void {
       style.removeProperty('--min-text');
     };
   }, []);
-}
-
-/** Offers the built-in lecture to a presenter who has no slides, lesson or story to show. */
-function LectureOffer() {
-  const hasSlides = useStore(store().playback, (state) => state.ownBookmarks.length > 0);
-  const isTaught = useOpenSources().some(({ role }) => role === 'lesson' || role === 'story');
-  if (hasSlides || isTaught) return null;
-  return (
-    <span className="presenter__lecture">
-      <LectureButton />
-    </span>
-  );
 }
 
 /**

@@ -19,7 +19,8 @@ async function addSlide(page: Page, name: string, notes: string): Promise<void> 
 
 async function printsLightHandout(page: Page): Promise<void> {
   await page.evaluate(() => void (window.print = () => void (document.title = 'printed')));
-  await page.getByRole('button', { name: 'Print a handout' }).click();
+  await page.getByRole('button', { name: 'Print or save' }).click();
+  await page.getByRole('menuitem', { name: 'Print a handout' }).click();
   await page.getByRole('button', { name: 'Print', exact: true }).click();
   await page.waitForFunction(() => document.title === 'printed');
 
@@ -57,7 +58,7 @@ async function readsOnPhone(page: Page): Promise<void> {
 
 async function presentsWithNotes(page: Page, context: BrowserContext): Promise<void> {
   const slides = page.getByRole('region', { name: 'Slides' });
-  await slides.getByRole('button', { name: 'Present', exact: true }).click();
+  await slides.getByRole('button', { name: 'Present from the start' }).click();
   const [notes] = await Promise.all([
     context.waitForEvent('page'),
     page.getByRole('button', { name: 'Notes in a second window' }).click(),
@@ -98,8 +99,9 @@ test('slides are made, printed in light colors, shared, presented with their not
   const { page, context, complaints } = await kubeglass.open(view, '#start=shop');
   await isReady(page);
   await command(page, { type: 'pause' });
-  await page.getByRole('button', { name: 'More' }).click();
-  await page.getByRole('menuitem', { name: 'Make slides' }).click();
+  await page.getByRole('tab', { name: 'Teach' }).click();
+  await page.getByText('Other slides').click();
+  await page.getByRole('button', { name: 'Make slides' }).click();
   await addSlide(page, 'The shop is open', 'Who has bought here?');
   await command(page, { type: 'fault', fault: 'power-off', target: 'node-2' });
   await advanceTo(page, (await state(page)).nowMs + 70_000);

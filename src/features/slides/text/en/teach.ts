@@ -1,10 +1,9 @@
-/** The lecture and lessons as slides, in the Teach panel. */
+/** Lessons as slides and the user's own decks, in the Teach panel. */
 export const teachSlides = {
-  lecture: '45-minute lecture',
-  presentLecture: 'Present the lecture',
-  browse: 'Preview',
-  lessons: 'Any lesson as slides',
-  about: 'Each step becomes a slide with a live cluster.',
+  title: 'Other slides',
+  about: 'Present any lesson with a live cluster on each slide, or make your own slides.',
+  make: 'Make slides',
+  edit: 'Edit the open slides',
   choose: 'Choose a lesson',
   file: 'Open your file',
   present: 'Present',
