@@ -9,7 +9,7 @@ import { advanceTo, command, isReady, nodesAre, state } from './steps.ts';
 import { switchView } from './switch-view.ts';
 
 let kubeglass: Kubeglass;
-beforeAll(async () => void (kubeglass = await Kubeglass.launch()));
+beforeAll(async () => void (kubeglass = await Kubeglass.launch({ framedBy: 'https://course.example' })));
 afterAll(() => kubeglass.close());
 
 const card = (page: Page, name: string) => page.getByRole('group', { name, exact: true });

@@ -7,6 +7,7 @@ import type { SimulationCommand } from '../../src/protocol/index.ts';
 import { decodeShareLink } from '../../src/app/state/session/share-link.ts';
 import { ClassCode } from '../../src/features/classroom/page/poll/ClassCode.tsx';
 import { ShareDialog } from '../../src/features/share/page/ShareDialog.tsx';
+import { stubHost } from '../../src/features/share/tests/stub-host.ts';
 
 // Shows what the code would encode.
 vi.mock('../../src/features/share/page/QrCode.tsx', () => ({
@@ -32,6 +33,7 @@ async function run({ store, until }: Tab, command: SimulationCommand): Promise<v
 }
 
 async function embedCode(): Promise<string> {
+  stubHost();
   await userEvent.click(screen.getByText('Embed in a web page'));
   const snippet = await screen.findByRole<HTMLTextAreaElement>('textbox', { name: 'HTML for your page' });
   await expect.poll(() => snippet.value).not.toBe('');
@@ -58,6 +60,20 @@ test('the link and the embed code have no token, notes or answers until the send
   await userEvent.click(screen.getByRole('checkbox', { name: 'Speaker notes' }));
   expect(slidesIn(await qrText())).toEqual([{ ...slide, right: 1, notes: 'Exam question' }]);
   expect(store.session.file.bookmarks).toEqual([{ ...slide, right: 1, notes: 'Exam question' }]);
+});
+
+test.each([
+  [-1, 1],
+  [0, 0],
+])('after slide index %i was shown, the link has %i other futures', async (at, count) => {
+  const { store } = await openStore();
+  store.deck.add(slide);
+  store.session.annotate({ futures: [{ commands: [], toUs: 1 }] });
+  store.deck.state.setState({ at });
+  render(<ShareDialog onClose={close} />);
+  await openQrCode();
+  const session = decodeShareLink(`#${/z=[\w-]+/.exec(await qrText())![0]}`);
+  expect(session.ok && (session.value.futures ?? [])).toHaveLength(count);
 });
 
 test('the link and the embed code name the current view, and not the one that the page opened in', async () => {

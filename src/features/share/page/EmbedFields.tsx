@@ -16,10 +16,12 @@ import {
   type FrameOptions,
 } from './embed-snippet.ts';
 import { openLessonFile, useLinkedSteps } from './embed-lessons.ts';
+import { advice, useHost } from './host.ts';
 import { ViewOption } from './ViewOption.tsx';
 import { store } from '../../../app/state/index.ts';
 import { viewFields } from '../../../app/state/navigation/stage-view.ts';
-import { pageAddress } from '../../../app/ui/page-address.ts';
+import { isOnlyHere, roomAddress } from '../../../app/ui/page-address.ts';
+import { serverTag } from '../../../app/ui/server-tags.ts';
 import { type Included, useShareLink } from '../../../app/export/share-address.ts';
 
 const beginning: FrameOptions = { form: 'iframe', size: 'medium', language: '', theme: '', parts: ['time'] };
@@ -33,11 +35,33 @@ interface EmbedFieldsProps {
   readonly included: Included;
 }
 
+/** Offers HTML only if other sites can show this page, and otherwise says what to do. */
+export function EmbedFields(props: EmbedFieldsProps) {
+  const { t } = useTexts('share');
+  const host = useHost();
+  if (!host) return null;
+  // Someone who has named other sites means to embed this copy, even on one computer.
+  const isLocal = isOnlyHere() && !host.sites?.some((site) => site !== location.origin);
+  const obstacle = host.sites?.length === 0 ? (serverTag('served') ? 'server' : 'host') : isLocal && 'local';
+  const notes = [
+    t(`embed.${obstacle || 'note'}`),
+    !obstacle && host.sites && t('embed.sites', { sites: host.sites.join(', ') }),
+    isOnlyHere() && t(advice()),
+    obstacle !== 'local' && location.protocol === 'http:' && t('embed.http'),
+  ];
+  return (
+    <>
+      <p className="share__file-note">{notes.filter(Boolean).join(' ')}</p>
+      {!obstacle && <EmbedOptions {...props} hasElement={host.hasWholeSite} />}
+    </>
+  );
+}
+
 /**
  * Options for embedding the stage in a course page, and the HTML to copy. `seenUs` is the displayed time, or null for
  * the present.
  */
-export function EmbedFields({ seenUs, included }: EmbedFieldsProps) {
+function EmbedOptions({ seenUs, included, hasElement }: EmbedFieldsProps & { readonly hasElement: boolean }) {
   const { t } = useTexts('share');
   const own = useLanguage();
   const [wishes, setWishes] = useState(beginning);
@@ -81,7 +105,7 @@ export function EmbedFields({ seenUs, included }: EmbedFieldsProps) {
           />
         )}
         {hasView && <ViewOption value={view.name} onChange={(name) => setView({ ...view, name })} />}
-        <Appearance wishes={wishes} onChange={change} />
+        <Appearance wishes={wishes} hasElement={hasElement} onChange={change} />
       </div>
       <Parts chosen={wishes.parts} onChange={(parts) => change({ parts })} />
       {begins === undefined && shared.status !== 'loading' ? (
@@ -90,7 +114,7 @@ export function EmbedFields({ seenUs, included }: EmbedFieldsProps) {
         <CheckedLink text={ready?.text ?? ''}>
           <Snippet
             form={wishes.form}
-            text={begins ? embedSnippet(pageAddress(), begins, ready?.title[language] ?? 'Kubeglass', wishes) : ''}
+            text={begins ? embedSnippet(roomAddress(), begins, ready?.title[language] ?? 'Kubeglass', wishes) : ''}
           />
         </CheckedLink>
       )}
@@ -143,10 +167,11 @@ function useReadyOnes(): ReadyOne[] {
 
 interface AppearanceProps {
   readonly wishes: FrameOptions;
+  readonly hasElement: boolean;
   readonly onChange: (changes: Partial<FrameOptions>) => void;
 }
 
-function Appearance({ wishes: { form, size, language, theme }, onChange }: AppearanceProps) {
+function Appearance({ wishes: { form, size, language, theme }, hasElement, onChange }: AppearanceProps) {
   const { t } = useTexts('share');
   const sizes = Object.entries(frameSizes).map(([value, [width, height]]) => ({
     value,
@@ -160,7 +185,7 @@ function Appearance({ wishes: { form, size, language, theme }, onChange }: Appea
         onChange={(value) => onChange({ form: value as FrameForm })}
         options={[
           { value: 'iframe', label: t('embed.iframe') },
-          { value: 'element', label: t('embed.element') },
+          ...(hasElement ? [{ value: 'element', label: t('embed.element') }] : []),
         ]}
       />
       <Option
@@ -258,7 +283,6 @@ function Snippet({ form, text }: { readonly form: FrameForm; readonly text: stri
         {copied === text && text !== '' ? t('copied') : t('embed.copy')}
       </Button>
       {form === 'element' && <p className="share__note">{t('embed.tells')}</p>}
-      <p className="share__note">{t('embed.note', { host: location.origin })}</p>
     </>
   );
 }

@@ -4,9 +4,9 @@ import type { StageAsks } from '../../../embed/stage.ts';
 /** The frame's `width` and `height` attributes for each size. */
 export const frameSizes = {
   small: ['640', '420'],
-  medium: ['800', '520'],
+  medium: ['960', '600'],
   large: ['1200', '720'],
-  full: ['100%', '520'],
+  full: ['100%', '600'],
 } as const;
 export type FrameSize = keyof typeof frameSizes;
 
@@ -35,7 +35,7 @@ export function embedSnippet(page: string, opens: Partial<StageAsks>, title: str
   const [width, height] = frameSizes[size];
   const looks = { show: parts.join(' '), lang, theme };
   if (form === 'iframe')
-    return `<iframe${written({ src: frameAddress(page, { ...opens, ...looks }), width, height, title })} loading="lazy"></iframe>`;
+    return `<iframe${written({ src: frameAddress(page, { ...opens, ...looks }), width, height, title })} style="max-width: 100%" loading="lazy"></iframe>`;
   const script = new URL(`./stage.js`, page).href;
   return `<script src="${quoted(script)}"></script>
 <kubeglass-stage${written({ ...opens, ...looks, width, height, title })}></kubeglass-stage>`;

@@ -4,9 +4,11 @@ import { embedSnippet } from '../page/embed-snippet.ts';
 import { openApp } from '../../../../tests/harness/app.tsx';
 import { click, find, press } from '../../../../tests/harness/app/find.ts';
 import { builtInLesson } from '../../../../tests/harness/lessons.ts';
+import { stubHost } from './stub-host.ts';
 
 test('the embed code in the Share dialog follows the chosen lesson, size, language, theme and form', async () => {
   const app = await openApp();
+  stubHost();
   await press('Share');
   await app.user.click(await screen.findByText('Embed in a web page'));
   const pick = async (list: string, option: string | RegExp): Promise<void> => {

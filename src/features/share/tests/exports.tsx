@@ -8,8 +8,10 @@ import { addOwnLesson } from '../../lesson/page/course/own-lessons.ts';
 import { EmbedFields } from '../page/EmbedFields.tsx';
 import { ShareDialog } from '../page/ShareDialog.tsx';
 import { WinCard } from '../page/win/WinCard.tsx';
+import { stubHost } from './stub-host.ts';
 
 async function embedLesson(): Promise<void> {
+  stubHost();
   const lesson = addOwnLesson('web', { source: webLesson(['Read', `setup: kubectl ${SECRET_LINE}`], ['End']) });
   const { text } = (await loadLesson(lesson))!;
   store().activity.enter({ activity: { kind: 'lesson', lesson, isOwn: true }, isOpen: () => true });
