@@ -16,17 +16,18 @@ function themed(theme: Parameters<typeof applyTheme>[0]): void {
   stopFollowing = applyTheme(theme, 'system');
 }
 themed('system');
-const hash = location.hash;
 // Not the registry, because the descriptors need the whole app, which a phone shouldn't download for a ballot.
 const windows = Object.values(
   import.meta.glob<NotesWindow>('./features/*/page/*/notes-window.ts', { eager: true, import: 'notesWindow' }),
 );
-const found = windows.find(({ matches }) => matches(hash));
+const found = windows.find(({ matches }) => matches(location.hash));
 await Promise.all([changeLanguage(navigator.language.startsWith('ko') ? 'ko' : 'en'), found?.texts.load()]);
-createRoot(document.getElementById('root')!).render(
-  found ? (
-    <found.View hash={hash} applyTheme={themed} />
-  ) : (
-    <p role="alert">{translate('notices')('link-unsupported')}</p>
-  ),
-);
+const root = createRoot(document.getElementById('root')!);
+function render(): void {
+  const { hash } = location;
+  if (found) root.render(<found.View key={hash} hash={hash} applyTheme={themed} />);
+  else root.render(<p role="alert">{translate('notices')('link-unsupported')}</p>);
+}
+render();
+// A phone may open the next question in the same tab.
+addEventListener('hashchange', render);

@@ -3,15 +3,16 @@ import { useTexts } from '../../../../app/i18n/index.ts';
 import { store } from '../../../../app/state/index.ts';
 import { Button, useKeyBindings } from '../../../../app/ui/index.ts';
 import type { SlideQuestion } from '../../../../protocol/teaching/slide-audience.ts';
-import { questionAddress } from './question-link.ts';
+import { ballotPage, questionAddress } from './question-link.ts';
 import { LinkProblem } from '../../../share/page/LinkProblem.tsx';
 import { beginPoll, shownPolls } from './poll.ts';
 import { QrCode } from '../../../share/page/QrCode.tsx';
-import { isOnlyHere, roomAddress } from '../../../../app/ui/page-address.ts';
+import { PhoneWarning } from '../../../share/page/PhoneWarning.tsx';
+import { useHost } from '../../../share/page/host.ts';
+import { roomAddress } from '../../../../app/ui/page-address.ts';
 import { useShareLink } from '../../../../app/export/share-address.ts';
 import { totalOf, usePoll } from '../../../slides/page/votes.ts';
 import { classroomState } from '../state.ts';
-import '../../../share/page/export.css';
 import './class-code.css';
 
 /** The session's link. If the session contains Secrets, the presenter has to confirm before the code appears. */
@@ -25,15 +26,16 @@ function SessionCode() {
 }
 
 /** A link to the question and its choices only. */
-function QuestionCode({ question }: { readonly question: SlideQuestion }) {
+function QuestionCode({ question, hasNotes }: { readonly question: SlideQuestion; readonly hasNotes?: boolean }) {
   const { t } = useTexts('poll');
   // Undefined while checking whether the server counts votes.
   const [poll, setPoll] = useState<{ readonly id: string | undefined } | undefined>();
   useEffect(() => {
     void beginPoll(question).then((id) => setPoll({ id }));
   }, [question]);
-  if (!poll) return null;
-  const link = questionAddress(roomAddress(), { text: question.name, choices: question.choices }, poll.id);
+  if (!poll || hasNotes === undefined) return null;
+  const page = ballotPage(roomAddress(), hasNotes);
+  const link = questionAddress(page, { text: question.name, choices: question.choices }, poll.id);
   return (
     <a href={link} target="_blank" rel="noreferrer" title={t('open')}>
       <QrCode text={link} label={t('code')} tooLong={t('tooLong')} />
@@ -49,16 +51,17 @@ export function ClassCode({ onClose }: { readonly onClose: () => void }) {
   const { t } = useTexts('poll');
   const { t: tShare } = useTexts('share');
   const [question] = useState(() => shownPolls(store()).asked);
+  const hasNotes = useHost()?.hasWholeSite;
   useKeyBindings('overlay', { Escape: onClose });
   return (
     <section
       className={`card card--floating class-code ${question ? 'class-code--question' : ''}`}
       aria-label={tShare('code')}
     >
-      {question ? <QuestionCode question={question} /> : <SessionCode />}
+      {question ? <QuestionCode question={question} hasNotes={hasNotes} /> : <SessionCode />}
       <div className="class-code__words">
         {question ? <Answers question={question} /> : <p>{t('classHint')}</p>}
-        {isOnlyHere() && <p className="class-code__here">{t('onlyHere')}</p>}
+        <PhoneWarning opensThisPage={!question || hasNotes === false} />
         <Button onClick={onClose}>{tShare('close')}</Button>
       </div>
     </section>

@@ -10,9 +10,13 @@ const PREFIX = '#ask=';
 
 const POLL = /&poll=([\w-]+)$/;
 
+/** The page that shows ballots. Without `notes.html`, it's the single file, whose host may need its query to find it. */
+export const ballotPage = (page: string, hasNotesPage: boolean): string =>
+  hasNotesPage ? new URL('notes.html', page).href : `${page}${page.includes('?') ? '&' : '?'}notes`;
+
 /**
  * Builds the URL that opens a question on a phone. It contains the whole question, so no server is needed. `page` is
- * this page's URL, and `poll` is the ID under which votes are counted.
+ * the URL of the page that shows ballots, and `poll` is the ID under which votes are counted.
  */
 export function questionAddress(page: string, { text, choices }: Question, poll?: string): string {
   const bytes = new TextEncoder().encode(JSON.stringify([text, ...choices]));
@@ -20,7 +24,7 @@ export function questionAddress(page: string, { text, choices }: Question, poll?
     .replaceAll('+', '-')
     .replaceAll('/', '_')
     .replace(/=+$/, '');
-  return new URL(`./notes.html${PREFIX}${code}${poll === undefined ? '' : `&poll=${poll}`}`, page).href;
+  return new URL(`${PREFIX}${code}${poll === undefined ? '' : `&poll=${poll}`}`, page).href;
 }
 
 /** Whether the URL fragment contains a question. */

@@ -18,6 +18,4 @@ export const poll = {
   solution: 'Correct answer',
   cut: 'This link is incomplete. Scan the code again.',
   classHint: 'Everyone who opens this gets their own copy of the cluster, as it is now.',
-  onlyHere:
-    "Phones can't open this page, because its address only works on this computer. Host it where your audience can reach it, or run kubeglass --host 0.0.0.0 --token WORD.",
 } as const;

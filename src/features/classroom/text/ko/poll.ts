@@ -20,6 +20,4 @@ export const poll: Translation<typeof english> = {
   solution: '정답',
   cut: '링크의 일부가 빠졌습니다. 코드를 다시 찍으세요.',
   classHint: '링크를 여는 사람마다 현재 상태의 클러스터 사본을 받습니다.',
-  onlyHere:
-    '이 주소는 이 컴퓨터에서만 열리므로 휴대폰으로는 열 수 없습니다. 교실에서 접속할 수 있는 서버에서 페이지를 열거나, kubeglass --host 0.0.0.0 --token 암호 명령으로 시작하세요.',
 };
