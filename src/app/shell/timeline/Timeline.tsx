@@ -3,7 +3,7 @@ import { useStore } from 'zustand';
 import type { Bookmark } from '../../../protocol/index.ts';
 import { clockText, formatVirtual, useTexts } from '../../i18n/index.ts';
 import { store, isPast, navigate, pageState, viewUs, viewUsEvery, type PlaybackState } from '../../state/index.ts';
-import { withClusters } from '../../state/activities/slide-clusters.ts';
+import { isRunOfSlides, withClusters } from '../../state/activities/slide-clusters.ts';
 import { Button, Slider, usePageClass } from '../../ui/index.ts';
 import { Forgotten } from './Forgotten.tsx';
 import { stepOf } from './axis.ts';
@@ -84,8 +84,11 @@ export function Timeline() {
 /** The only sign of the other futures until the user asks for them. */
 function FuturesButton() {
   const { t } = useTexts('timeline');
-  const count = useStore(store().playback, (state) => state.ghosts.length);
-  if (count === 0) return null;
+  const ghosts = useStore(store().playback, (state) => state.ghosts);
+  const slides = useStore(store().playback, (state) => state.ownBookmarks);
+  const isSlideShown = useStore(store().deck.state, (state) => state.shown);
+  const count = ghosts.filter(({ commands }) => !isRunOfSlides(commands, slides)).length;
+  if (count === 0 || isSlideShown) return null;
   return (
     <Button
       look="quiet"
