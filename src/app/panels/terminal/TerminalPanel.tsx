@@ -135,12 +135,26 @@ function useScreenSize(emulator: React.RefObject<Emulator | null>, label: string
   return size;
 }
 
+/** On a deck's slide, earlier output would look current. It's left out, unless the slide is about the terminal. */
+function useSlideStartUs(): number {
+  const { deck } = store();
+  const slide = useStore(deck.state, ({ at, shown }) =>
+    shown && deck.slides.length > 1 ? deck.slides[at] : undefined,
+  );
+  return slide && slide.panel !== 'terminal' ? slide.atUs : 0;
+}
+
 /** Writes the records up to the displayed time to the terminal. */
 function useShown(emulator: React.RefObject<Emulator | null>, label: string, terminal: string) {
   const epoch = useStore(store().transcript, (state) => state.epoch);
   const past = useStore(store().playback, isPast);
   const all = useVisibleRecords();
-  const records = useMemo(() => recordsOf(all, terminal), [all, terminal]);
+  const fromUs = useSlideStartUs();
+  const records = useMemo(() => {
+    const own = recordsOf(all, terminal);
+    const prompt = own.findLastIndex(({ kind, atUs }) => kind === 'prompt' && atUs < fromUs);
+    return own.slice(Math.max(0, prompt));
+  }, [all, terminal, fromUs]);
   // Use a separate epoch for the past, so that entering or leaving it redraws the terminal.
   const shownEpoch = past ? -1 - epoch : epoch;
   useEffect(() => emulator.current?.show(records, shownEpoch), [emulator, records, shownEpoch, label]);

@@ -30,6 +30,12 @@ async function runCommand(page: Page): Promise<void> {
   await page.locator('.xterm textarea:focus').waitFor({ state: 'attached' });
 }
 
+/** An earlier slide listed five pods, and there are three by now. */
+async function expectEmptyTerminal(page: Page): Promise<void> {
+  await page.getByRole('region', { name: 'Presenting' }).getByRole('button', { name: 'Terminal' }).click();
+  await expect.poll(async () => (await page.locator('.xterm-rows').innerText()).trim()).toBe('~ $');
+}
+
 async function checkProjectors(page: Page): Promise<void> {
   for (const [width, height, px] of [
     [1920, 1080, 20],
@@ -69,12 +75,14 @@ async function placesOn(page: Page): Promise<Record<string, { height: number } |
   return places;
 }
 
-/** How many components each of the first slides draws. The sixth asks a question. */
-const DRAWN = [0, 1, 2, 3, 4, 4, 5, 6, 7];
+/** How many components each of the first slides draws. The first and the seventh ask a question. */
+const DRAWN = [0, 0, 1, 2, 3, 4, 4, 5, 6, 7];
 
 test('the first slides add the components one by one, and nothing moves, also going back and as a figure', async () => {
   const view = { size: { width: 1024, height: 768 }, first: true, reducedMotion: true };
   const { page, complaints } = await kubeglass.open(view, '#slides=lecture');
+  // The poll takes one more click, which ends its vote.
+  await slide(page, 1).getByRole('button', { name: 'Next' }).click();
   for (let place = 1; place < DRAWN.length; place++)
     await slide(page, place).getByRole('button', { name: 'Next' }).click();
   const namesOn = async (shown: Page): Promise<string[]> => Object.keys(await placesOn(shown));
@@ -89,7 +97,7 @@ test('the first slides add the components one by one, and nothing moves, also go
   for (let place = DRAWN.length - 1; place >= 1; place--) {
     await expect.poll(() => namesOn(page)).toEqual(INTRODUCED.slice(0, DRAWN[place - 1]));
     expect(Object.entries(await placesOn(page))).toEqual(final.slice(0, DRAWN[place - 1]));
-    expect(await page.locator('#stage .heartbeat:visible').count()).toBe(place >= 4 ? 3 : 0);
+    expect(await page.locator('#stage .heartbeat:visible').count()).toBe(place >= 5 ? 3 : 0);
     if (place > 1) await slide(page, place).getByRole('button', { name: 'Back' }).click();
   }
   expect([await page.locator('.wire').count(), await page.locator('.pod').count(), complaints]).toEqual([0, 5, []]);
@@ -110,7 +118,7 @@ test('the lecture is given with a clicker alone, in text that the back row can r
   await page.getByRole('region', { name: 'Presenting' }).waitFor();
 
   const { steps } = lessonAt(lecturePath);
-  const arrows = [0, 1, 2, 3, 5, 7, 9, 9];
+  const arrows = [0, 1, 2, 3, 5, 7, 9, 9, 6];
   const seen = { questions: 0, answers: 0, commands: 0 };
   for (let place = 1; place <= count; place++) {
     const shown = slide(page, place);
@@ -123,12 +131,14 @@ test('the lecture is given with a clicker alone, in text that the back row can r
     if (await shown.getByRole('group', { name: 'Question' }).isVisible()) {
       seen.questions++;
       expect(await shown.getByRole('img', { name: 'Correct', exact: true }).count()).toBe(0);
+      if (steps[place - 1]!.id === 'join') await click(page, 'PageDown');
       if (!steps[place - 1]!.predict) {
         await click(page, 'PageDown');
         await shown.getByRole('img', { name: 'Correct', exact: true }).waitFor();
         seen.answers++;
       }
     }
+    if (steps[place - 1]!.id === 'predict-delete') await expectEmptyTerminal(page);
     if (await shown.getByRole('button', { name: 'Run' }).isVisible()) {
       await runCommand(page);
       if (++seen.commands === 1) await checkProjectors(page).then(() => blankAndShow(page));
@@ -138,7 +148,8 @@ test('the lecture is given with a clicker alone, in text that the back row can r
   }
   expect(arrows).toEqual([]);
   expect(seen.questions).toBeGreaterThan(0);
-  expect(seen.answers).toBe(seen.questions);
+  // The opening poll has no answer.
+  expect(seen.answers).toBe(seen.questions - 1);
   expect(seen.commands).toBeGreaterThan(1);
   await page.keyboard.press('PageUp');
   await slide(page, count - 1).waitFor();
