@@ -22,6 +22,7 @@ export const shareFeature: Feature = {
   texts,
   dialogs: { share: { View: lazy(() => import('./page/ShareDialog.tsx').then((module) => module.ShareDialog)) } },
   slots: {
+    presenterTools: { View: lazy(() => import('./page/SaveFigure.tsx').then((module) => module.SaveFigure)) },
     overStage: {
       View: lazy(() => import('./page/win/WinCard.tsx').then((module) => module.WinCard)),
       useIsShown: () => useStore(shownWin) !== null,

@@ -16,7 +16,8 @@ const picture = lazyModule(() => import('../../../app/export/picture.ts'));
 const figure = lazyModule(() => import('../../../app/export/figure.ts'));
 const settle = lazyModule(() => import('../../../app/export/settle.ts'));
 
-async function take(what: What): Promise<boolean> {
+/** Downloads a file. Resolves to false if the user declined. */
+export async function take(what: What): Promise<boolean> {
   if (what === 'session') await store().deck.whenComplete();
   if (what === 'session') return exportFile('kubeglass-session.json', JSON.stringify(await store().session.signed()));
   if (what === 'yaml')

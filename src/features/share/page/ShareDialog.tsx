@@ -11,6 +11,7 @@ import { openStep } from './embed-lessons.ts';
 import { EmbedFields } from './EmbedFields.tsx';
 import { ImportedValues } from '../../../app/export/imported-values.ts';
 import { LinkProblem } from './LinkProblem.tsx';
+import { PhoneWarning } from './PhoneWarning.tsx';
 import { QrCode } from './QrCode.tsx';
 import { type Included, type ShareLink, useShareLink } from '../../../app/export/share-address.ts';
 import { pageAddress } from '../../../app/ui/page-address.ts';
@@ -54,6 +55,7 @@ export function ShareDialog({ onClose }: { readonly onClose: () => void }) {
             location.protocol !== 'file:' && (
               <CheckedLink text={linkedStep?.text ?? ''}>
                 {address && <QrCode text={address} label={t('code')} tooLong={t('codeTooLong')} />}
+                <PhoneWarning />
               </CheckedLink>
             )
           }
