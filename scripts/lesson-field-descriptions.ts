@@ -69,6 +69,7 @@ export const descriptions: Readonly<Record<string, string>> = {
   'step.solvedBy': 'Sentences about particular answers. Those that apply are shown before `solved`.',
   'step.solved': 'Says why a solution works, once the task is complete. It must be true of every accepted answer.',
   'step.waiting': 'Says what is happening while the lesson is on its way to this step.',
+  'step.handout': 'Puts this slide in the printed handout by default.',
   'step.showSolution': 'Shows the solution from the start.',
   'step.accepts': 'Other honest answers that must complete the task. Each is an action or a list of actions.',
   'step.rejects': 'Fake solutions that must not complete the task. Each is an action or a list of actions.',

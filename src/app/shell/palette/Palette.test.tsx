@@ -34,7 +34,7 @@ test('a search for the lecture finds it first', async () => {
   await loadTexts();
   render(<Palette actions={actions} onClose={() => undefined} />);
   await userEvent.type(screen.getByRole('combobox'), 'lecture');
-  expect(screen.getAllByRole('option')[0]).toHaveTextContent('Open the lecture');
+  expect(screen.getAllByRole('option')[0]).toHaveTextContent('Open the lecture on Kubernetes architecture');
 });
 
 test('a question shows its answer, and Enter opens the scenario that shows it', async () => {

@@ -8,7 +8,7 @@ export { concealEarly } from './open/conceal-early.ts';
 export type { Assignment, PlayToStep } from './contributions.ts';
 export { editManifest } from './guide/controls.tsx';
 export { catalog, type CatalogEntry, findEntry } from './course/catalog.ts';
-export { LECTURE, type LoadedLesson, loadedLesson, loadLesson, RECAP, sourcesOf, textIn } from './course/load.ts';
+export { LECTURE, type LoadedLesson, loadedLesson, loadLesson, sourcesOf, textIn } from './course/load.ts';
 export { findOwnLesson, type OwnLesson } from './course/own-lessons.ts';
 export { earlierSource } from './course/earlier-lessons.ts';
 export { linkedStepIndex, stepLinkName } from './course/step-links.ts';

@@ -33,7 +33,19 @@ export function tidySlide(slide: OwnBookmark): OwnBookmark {
 }
 
 /** The fields that a step and a slide have in common, as they are written. */
-export function sharedFields({ id, show, view, subject, panel, choices, predict, reveal, slider, handout }: Step) {
+export function sharedFields({
+  id,
+  show,
+  view,
+  subject,
+  panel,
+  choices,
+  predict,
+  reveal,
+  slider,
+  handout,
+  slide,
+}: Step) {
   const right = choices?.findIndex(({ correct }) => correct);
   return {
     show,
@@ -44,7 +56,8 @@ export function sharedFields({ id, show, view, subject, panel, choices, predict,
     choices: choices?.map(({ text }) => String(text)),
     right,
     ...explanationFields(choices?.map(({ why }) => why) ?? [], right),
-    predict: predict ? id : undefined,
+    // Nothing waits for the answer to a poll, which has none.
+    predict: predict && (slide || right !== -1) ? id : undefined,
     reveal,
     handout,
   };

@@ -4,22 +4,13 @@ import type { OwnBookmark } from '../../../protocol/index.ts';
 import { parseSessionFile } from '../../../protocol/sessions/session-file.ts';
 import { store } from '../../../app/state/index.ts';
 import { useTexts } from '../../../app/i18n/index.ts';
-import { closePane, openRail } from '../../../app/shell/column/panes.ts';
+import { openRail } from '../../../app/shell/column/panes.ts';
 import { TeachSection } from '../../../app/shell/teach/TeachSection.tsx';
-import { Button, enterFullScreen, leaveFullScreen } from '../../../app/ui/index.ts';
+import { Button } from '../../../app/ui/index.ts';
 import { pickLesson } from '../../lesson/page/editor/index.ts';
-import { present } from './actions.ts';
 import { LessonDialog } from './LessonDialog.tsx';
 import { playerOf } from './deck-player.ts';
-import { openSavedDeck, presentLesson } from './present-lesson.ts';
-
-async function startPresenting(key: string): Promise<void> {
-  // Browsers allow full screen only right after a click, and the first slide can take longer.
-  void enterFullScreen();
-  if (!(await presentLesson(key))) return leaveFullScreen();
-  closePane('rail');
-  present();
-}
+import { openSavedDeck, presentLesson, presentOnceOpen } from './present-lesson.ts';
 
 async function browse(key: string): Promise<void> {
   if (await presentLesson(key)) openRail('slides');
@@ -57,7 +48,7 @@ export function TeachSlides() {
   useEffect(() => void savedDecks().then(setDecks, () => undefined), []);
   const actions = [
     { label: t('open'), run: browse },
-    { label: t('present'), run: startPresenting },
+    { label: t('present'), run: (key: string) => presentOnceOpen(() => presentLesson(key)) },
   ];
   return (
     <TeachSection title={t('title')}>

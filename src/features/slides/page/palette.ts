@@ -13,10 +13,10 @@ const ENTRIES = [
 ];
 
 export function slidesChoices(language: Language): (Choice & Placed)[] {
-  const t = translate('lecture', language);
+  const t = translate('teachSlides', language);
   const actions = presenterActions(language);
   const openLecture = (): void => (closePane('rail'), void presentLesson(LECTURE));
-  const lecture = action('lecture', t('open'), openLecture, ['teach', 'class', 'slides', 'deck']);
+  const lecture = action('lecture', t('lecture'), openLecture, ['teach', 'class', 'slides', 'deck']);
   const openOverview = (): void => navigate({ dialog: 'slideOverview' });
   const overview = action('slide-overview', translate('present', language)('overview'), openOverview, [
     'slide',
@@ -27,7 +27,7 @@ export function slidesChoices(language: Language): (Choice & Placed)[] {
       const found = actions.find((one) => one.id === id);
       return found ? { ...action(id, found.label, found.run, words), shortcut: found.shortcut, before } : [];
     }),
-    { ...lecture, description: t('about') },
+    lecture,
     ...(store().deck.slides.length > 1 ? [overview] : []),
   ];
 }

@@ -12,6 +12,8 @@ import { startAndWait } from './deck-clusters.ts';
 import { translate } from '../../../app/i18n/index.ts';
 import { withClusters, withSharedClusters } from '../../../app/state/activities/slide-clusters.ts';
 import { navigate, SCRIPTED, store, type Notice } from '../../../app/state/index.ts';
+import { closePane } from '../../../app/shell/column/panes.ts';
+import { enterFullScreen, leaveFullScreen } from '../../../app/ui/index.ts';
 import { tidySlide } from '../logic/read.ts';
 import { isPlaceholder } from '../logic/placeholders.ts';
 import { insertSlides, MAX_SLIDES } from './edit.ts';
@@ -133,6 +135,16 @@ export async function presentLesson(lesson: LoadedLesson | string): Promise<bool
   );
   const slides = await makeWithNotice(source);
   return slides.length > 0 && openDeck(slides);
+}
+
+/** Presents the slide that `open` shows. Resolves to false if that fails. Call it from a user gesture. */
+export async function presentOnceOpen(open: () => Promise<boolean>): Promise<boolean> {
+  // Browsers allow full screen only right after a click, and the slide can take longer.
+  void enterFullScreen();
+  if (!(await open())) return (void leaveFullScreen(), false);
+  closePane('rail');
+  navigate({ presenting: true });
+  return true;
 }
 
 /** `make` reports a failed download. */

@@ -3,6 +3,7 @@ import { findEntry } from '../../lesson/page/course/catalog.ts';
 import { LECTURE, loadLesson, RECAP } from '../../lesson/page/course/load.ts';
 import { runLessonCommand } from '../../lesson/command/lesson.command.ts';
 import { isTask } from '../../lesson/logic/lesson.ts';
+import { sharedFields } from '../logic/read.ts';
 import { lecturePath, lessonAt, recapPath } from '../../../../tests/harness/lessons.ts';
 
 // The `untimed` slide belongs to another part of the class.
@@ -77,4 +78,10 @@ describe.each([
     const gaps = [...asked, minutes].map((minute, at) => minute - (asked[at - 1] ?? 0));
     expect(Math.max(...gaps)).toBeLessThanOrEqual(5);
   });
+});
+
+test("the summary has six figures, which fill two pages, and the opening poll doesn't wait for an answer", () => {
+  const { steps } = lessonAt(lecturePath);
+  expect(steps.filter(({ handout }) => handout)).toHaveLength(6);
+  expect(sharedFields(steps[0]!)).toMatchObject({ predict: undefined, choices: expect.any(Array) });
 });

@@ -1,8 +1,7 @@
-import { closePane, openRail } from '../../../app/shell/column/panes.ts';
+import { openRail } from '../../../app/shell/column/panes.ts';
 import { navigate, store } from '../../../app/state/index.ts';
-import { enterFullScreen, leaveFullScreen } from '../../../app/ui/index.ts';
 import { playerOf } from '../../slides/page/deck-player.ts';
-import { findLesson, openSavedDeck, presentLesson } from '../../slides/page/present-lesson.ts';
+import { findLesson, openSavedDeck, presentLesson, presentOnceOpen } from '../../slides/page/present-lesson.ts';
 import { followClass, openDeckPart, place, type DeckPart } from './place.ts';
 
 /** Opens a part's deck as the teacher left it, or else makes it. Resolves to false if that fails, and says why. */
@@ -18,8 +17,7 @@ async function openDeck(part: DeckPart): Promise<boolean> {
 }
 
 /** Where a part's slides begin or go on. The slide before the lecture is for joining. */
-export const nextSlideOf = (part: DeckPart): number =>
-  place.getState().slides[part]?.at ?? (part === 'lecture' ? 1 : 0);
+const nextSlideOf = (part: DeckPart): number => place.getState().slides[part]?.at ?? (part === 'lecture' ? 1 : 0);
 
 async function openAt(part: DeckPart, index: number): Promise<boolean> {
   if (!(await openDeck(part))) return false;
@@ -28,14 +26,8 @@ async function openAt(part: DeckPart, index: number): Promise<boolean> {
 }
 
 /** Resolves to whether the slide is being presented. */
-export async function presentDeck(part: DeckPart, index = nextSlideOf(part)): Promise<boolean> {
-  // Browsers allow full screen only right after a click, and the slide can take longer.
-  void enterFullScreen();
-  if (!(await openAt(part, index))) return (void leaveFullScreen(), false);
-  closePane('rail');
-  navigate({ presenting: true });
-  return true;
-}
+export const presentDeck = (part: DeckPart, index = nextSlideOf(part)): Promise<boolean> =>
+  presentOnceOpen(() => openAt(part, index));
 
 export async function presentJoining(): Promise<void> {
   if (await presentDeck('lecture', 0)) navigate({ dialog: 'classCode' });

@@ -34,7 +34,6 @@ const render = (block: Block, index: number) =>
 export function Handout({ slides, chosen, pictures, notes, answers }: HandoutProps) {
   const { t } = useTexts('handout');
   const language = useLanguage();
-  const opening = slides.findIndex(({ choices }) => !choices);
   const sections = chosen.map((at) => {
     const [slide, { url, steps }] = [slides[at]!, pictures[at]!];
     // A slide that answers a prediction builds on that answer, and its figure shows it anyway.
@@ -60,11 +59,12 @@ export function Handout({ slides, chosen, pictures, notes, answers }: HandoutPro
       </section>
     );
   });
-  // A deck has no title of its own, so its opening slide names the handout.
-  const hasTitle = opening >= 0 && !chosen.includes(opening);
+  // A deck has no title of its own, so its opening slide names the handout. A poll may come before that.
+  const opening = slides.find(({ choices, right }) => !choices || right !== undefined);
+  const hasTitle = opening && !opening.choices && opening !== slides[chosen[0]!];
   return (
     <div className="handout">
-      {hasTitle && <h1>{plainText(inlineOf(slides[opening]!.name))}</h1>}
+      {hasTitle && <h1>{plainText(inlineOf(opening.name))}</h1>}
       {sections}
     </div>
   );

@@ -65,6 +65,8 @@ export function Present({ panes }: { readonly panes: readonly Pane[] }) {
   useKeyBindings('presenting', { n: showNotes });
   useEffect(keepPlace, []);
   useEffect(closeCodeOnStep, []);
+  // A command on a slide starts a branch, which the presenter has no use for afterward.
+  useEffect(() => () => store().forget(({ key }) => key === 'forked'), []);
   return (
     <>
       <section className="presenter" aria-label={t('region')} onMouseDownCapture={keepFocus}>

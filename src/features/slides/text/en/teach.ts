@@ -2,6 +2,7 @@
 export const teachSlides = {
   title: 'Other slides',
   about: 'Present any lesson with a live cluster on each slide, or make your own slides.',
+  lecture: 'Open the lecture on Kubernetes architecture',
   make: 'Make slides',
   edit: 'Edit the open slides',
   choose: 'Choose a lesson',

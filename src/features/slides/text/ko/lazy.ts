@@ -1,4 +1,3 @@
-export { lecture } from './lecture.ts';
 export { present } from './present.ts';
 export { presenter } from './presenter.ts';
 export { slides } from './slides.ts';
