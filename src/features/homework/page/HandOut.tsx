@@ -6,6 +6,7 @@ import { Button, Icon } from '../../../app/ui/index.ts';
 import { studentsCopy } from '../../lesson/logic/index.ts';
 import { lessonLink, linkedText } from '../../lesson/page/editor/index.ts';
 import { isOnlyHere, roomAddress } from '../../../app/ui/page-address.ts';
+import { serverTag } from '../../../app/ui/server-tags.ts';
 import { choiceOf } from '../logic/exam-homework.ts';
 import { useIsBuiltIn } from './built-in.ts';
 import { Checked } from './Checked.tsx';
@@ -39,26 +40,24 @@ function Steps({ files, lesson, isBuiltIn }: Original & { readonly isBuiltIn: bo
   const content = ownPart(linkedText(sent));
   const isLong = link.length > LONG_LINK;
   const saveForStudents = (): void => void exportFile(`${lesson.id}-homework.json`, homeworkFileText(sent), [content]);
-  const isLocal = isOnlyHere() || location.protocol === 'file:';
+  const isLocal = isOnlyHere() || serverTag('served') !== undefined;
+  const copy = <CopyLink link={link} content={content} label={t('handOut.link')} primary={!isLong} />;
   return (
     <>
       <p>
         {t(isLong ? 'handOut.sendFile' : 'handOut.sendLink')}{' '}
         {t(lesson.graded ? 'handOut.doTasks' : 'handOut.doLesson')}
       </p>
-      {isLong && (
-        <>
-          <div className="homework__row">
-            <Button look="primary" onClick={saveForStudents}>
-              <Icon name="download" />
-              {t('handOut.file')}
-            </Button>
-            <p className="homework__note">{t('handOut.openFile')}</p>
-          </div>
-          <p className="homework__note">{t('handOut.long')}</p>
-        </>
-      )}
-      <CopyLink link={link} content={content} label={t('handOut.link')} primary={!isLong} />
+      {!isLong && copy}
+      <div className="homework__row">
+        <Button look={isLong ? 'primary' : 'plain'} onClick={saveForStudents}>
+          <Icon name="download" />
+          {t('handOut.file')}
+        </Button>
+        <p className="homework__note">{t('handOut.openFile')}</p>
+      </div>
+      {isLong && <p className="homework__note">{t('handOut.long')}</p>}
+      {isLong && copy}
       {isLocal && <p className="homework__note">{t('handOut.onlyHere')}</p>}
       <p>{t('handOut.keep')}</p>
       <div className="homework__row">

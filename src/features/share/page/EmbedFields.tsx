@@ -27,6 +27,7 @@ import { type Included, useShareLink } from '../../../app/export/share-address.t
 const beginning: FrameOptions = { form: 'iframe', size: 'medium', language: '', theme: '', parts: ['time'] };
 const PRESENT = 'present';
 const MOMENT = 'moment';
+const SLIDES = 'slides';
 /** No step can have this ID. */
 const ALL_STEPS = '*';
 
@@ -64,10 +65,11 @@ export function EmbedFields(props: EmbedFieldsProps) {
 function EmbedOptions({ seenUs, included, hasElement }: EmbedFieldsProps & { readonly hasElement: boolean }) {
   const { t } = useTexts('share');
   const own = useLanguage();
+  const hasSlides = store().deck.slides.length > 0;
   const [wishes, setWishes] = useState(beginning);
-  const [opens, setOpens] = useState(seenUs === null ? PRESENT : MOMENT);
+  const [opens, setOpens] = useState(hasSlides ? SLIDES : seenUs === null ? PRESENT : MOMENT);
   const change = (changes: Partial<FrameOptions>): void => setWishes((before) => ({ ...before, ...changes }));
-  const shared = useShareLink(opens === MOMENT ? seenUs : null, included);
+  const shared = useShareLink(opens === MOMENT ? seenUs : null, { ...included, fromStart: opens === SLIDES });
   const language = wishes.language === '' ? own : wishes.language;
   const readyOnes = useReadyOnes();
   const ready = readyOnes.find(({ value }) => value === opens);
@@ -91,6 +93,7 @@ function EmbedOptions({ seenUs, included, hasElement }: EmbedFieldsProps & { rea
           value={opens}
           onChange={(value) => (setOpens(value), setStep(ALL_STEPS))}
           options={[
+            ...(hasSlides ? [{ value: SLIDES, label: t('firstSlide') }] : []),
             ...(seenUs === null ? [] : [{ value: MOMENT, label: t('moment', { time: formatVirtual(seenUs) }) }]),
             { value: PRESENT, label: t('embed.present') },
             ...readyOnes,

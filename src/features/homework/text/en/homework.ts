@@ -49,7 +49,7 @@ export const homework = {
     names: "It was played as a student's homework. Generated names, such as those of pods, differ for each student.",
     edit: 'Open in the editor',
     anyway: 'Hand out anyway',
-    sendLink: '1. Send this link to your students.',
+    sendLink: '1. Send this link or the homework file to your students.',
     sendFile: '1. Send this file to your students.',
     doLesson: 'They enter their name, do the lesson and select Hand in.',
     doTasks: 'They enter their name and ID, do the tasks and select Finish.',
@@ -57,7 +57,8 @@ export const homework = {
     openFile: 'Students open Kubeglass and drop it on the stage, or select More > Sessions > Open a file.',
     long: 'Or post this link on a course page. It has the same contents, but mail and chat programs may cut it off.',
     link: 'Homework link',
-    onlyHere: 'This link works only on this computer. Hand out from a copy of Kubeglass that your students can open.',
+    onlyHere:
+      'This link needs your computer, so it may not work at home. Send the homework file together with kubeglass.html, or upload kubeglass.html to a web server and hand out from there.',
     keep: '2. Keep the original. You need this version of the lesson for grading.',
     download: 'Download the original',
     translation: { en: 'Download the English translation', ko: 'Download the Korean translation' },

@@ -46,7 +46,7 @@ export const homework: Translation<typeof english> = {
     names: '학생의 숙제와 같은 조건으로 실행했습니다. 파드 이름처럼 자동 생성되는 이름은 학생마다 다릅니다.',
     edit: '편집기에서 열기',
     anyway: '그래도 배포',
-    sendLink: '1. 이 링크를 학생에게 보내세요.',
+    sendLink: '1. 이 링크나 숙제 파일을 학생에게 보내세요.',
     sendFile: '1. 이 파일을 학생에게 보내세요.',
     doLesson: '학생은 이름을 입력하고 레슨을 진행한 뒤 제출을 선택합니다.',
     doTasks: '학생은 이름과 학번을 입력하고 문제를 푼 뒤 마치기를 누릅니다.',
@@ -54,7 +54,8 @@ export const homework: Translation<typeof english> = {
     openFile: '학생은 파일을 Kubeglass 스테이지에 놓거나 더 보기 > 세션 > 파일 열기에서 엽니다.',
     long: '강의 페이지에는 아래 링크를 게시해도 됩니다. 내용은 같지만 메일이나 메신저에서는 잘릴 수 있습니다.',
     link: '숙제 링크',
-    onlyHere: '이 링크는 이 컴퓨터에서만 열립니다. 학생이 접속할 수 있는 Kubeglass에서 배포하세요.',
+    onlyHere:
+      '이 링크는 내 컴퓨터가 있어야 열리므로 집에서는 안 열릴 수 있습니다. 숙제 파일과 kubeglass.html을 함께 보내거나, 웹 서버에 올린 Kubeglass에서 배포하세요.',
     keep: '2. 원본을 보관하세요. 채점할 때 이 버전의 레슨이 필요합니다.',
     download: '원본 내려받기',
     translation: { en: '영어 번역 내려받기', ko: '한국어 번역 내려받기' },
