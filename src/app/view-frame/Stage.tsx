@@ -6,7 +6,7 @@ import { useTexts } from '../i18n/index.ts';
 import { ClusterView } from '../stage/ClusterView.tsx';
 import { LayersMenu } from '../stage/layers/LayersMenu.tsx';
 import { presentedTextSize } from '../kit/look/viewport.ts';
-import { useAppStore } from '../state/index.ts';
+import { pageState, useAppStore } from '../state/index.ts';
 import { lazy } from '../ui/lazy.tsx';
 import { ControlsContext } from '../views/drawing/Controls.tsx';
 import { DataButtons } from './DataButtons.tsx';
@@ -57,7 +57,7 @@ function ViewTabs({ isConcealed, onCluster }: { readonly isConcealed: boolean; r
 export function Stage({ large = false, onlooker, timeNote }: StageProps) {
   const { t } = useTexts('views');
   const label = useTexts('stage').t('stage');
-  const { view, navigate, selection, concealment, lesson, playback, world } = useAppStore();
+  const { view, navigate, selection, concealment, lesson, playback, world, deck } = useAppStore();
   // Everything in a view depends on the filter, so it starts over.
   const namespace = useStore(world.filter.state);
   const isConcealed = useStore(concealment.isOn);
@@ -77,6 +77,8 @@ export function Stage({ large = false, onlooker, timeNote }: StageProps) {
     navigate({ view: next as ViewName, subject: next === 'cluster' ? undefined : subject });
   };
   const leaveOnEscape = ({ key, defaultPrevented, target }: KeyboardEvent): void => {
+    // A presenter's Escape returns to the slide, so leaving the slide's view first would undo itself.
+    if (pageState.getState().presenting && deck.state.getState().shown) return;
     if (key === 'Escape' && isCloserLook && !defaultPrevented && section.current?.contains(target as Node))
       open('cluster');
   };

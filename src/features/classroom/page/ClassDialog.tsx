@@ -1,5 +1,7 @@
 import { useState, type ReactNode } from 'react';
 import { useTexts } from '../../../app/i18n/index.ts';
+import { navigate } from '../../../app/state/index.ts';
+import { returnToClass } from './return-to-class.ts';
 import { askServer } from './server-request.ts';
 import { Dialog } from '../../../app/ui/Dialog.tsx';
 import { Button } from '../../../app/ui/index.ts';
@@ -64,6 +66,9 @@ export function ClassDialog({ view, onClose, actions }: ClassDialogProps) {
         </div>
       )}
       <div className="class-view__footer">
+        {work === 'private' && (
+          <Button onClick={() => (returnToClass(), navigate({ dialog: 'class' }))}>{t('bar.shared')}</Button>
+        )}
         {actions}
         <HideNames />
         <Button aria-pressed={panel === 'activity'} onClick={() => toggle('activity')}>

@@ -21,8 +21,9 @@ export function followSlides(store: Store, feed: ServerFeed): void {
     }));
     if (!slide || hasLesson(store.activity.current)) return;
     // Once the slides have begun, a student who is using the terminal or another panel is interrupted only by a question.
-    if (isFirst || !document.activeElement?.closest('.drawer')) closePane('drawer');
-    if (!store.settings.getState().drawerOpen || pollsOf(deck!).asked) showGuide();
+    if (!isFirst && !pollsOf(deck!).asked && document.activeElement?.closest('.drawer--open')) return;
+    closePane('drawer');
+    showGuide();
   };
   feed.subscribe(update);
   // The panels and the inspector are about the shared cluster.

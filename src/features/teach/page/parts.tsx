@@ -84,7 +84,7 @@ function HomeworkButtons() {
       key={view}
       look={view === 'handOut' ? 'primary' : 'plain'}
       aria-haspopup="dialog"
-      onClick={() => (finish('homework'), openHomework({ view }))}
+      onClick={() => (view === 'handOut' && finish('homework'), openHomework({ view }))}
     >
       {t(`tabs.${view}`)}
     </Button>

@@ -126,7 +126,7 @@ export const classroom = {
     refused: 'Command refused',
   },
   unknown: {
-    private: "You're in a private cluster. Go back to the class to see who is stuck.",
+    private: "To see who is stuck, select Show the class's cluster.",
     shops: 'Go back to the shops to see how each one is doing.',
     past: "You're viewing the past. Return to the present to see who is stuck.",
     large: "This cluster is too large to show each student's pods.",

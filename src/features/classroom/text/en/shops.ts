@@ -353,7 +353,7 @@ export const shops = {
     probe: 'A probe checked the wrong port.',
   },
   recap: {
-    title: 'Recap',
+    title: 'Summary',
     try: 'Try {{attempt}}: {{up}} of {{shops}} up without luck',
     untested: 'Try {{attempt}}: no shop was tested',
   },

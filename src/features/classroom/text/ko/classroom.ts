@@ -129,7 +129,7 @@ export const classroom: Translation<typeof english> = {
     refused: '명령 거부됨',
   },
   unknown: {
-    private: '개인 클러스터를 보고 있습니다. 막힌 학생을 확인하려면 수업으로 돌아가세요.',
+    private: '막힌 학생을 확인하려면 수업 클러스터 보기를 선택하세요.',
     shops: '각 쇼핑몰의 상태는 쇼핑몰 현황에서 확인하세요.',
     past: '과거 시점을 보고 있습니다. 막힌 학생을 확인하려면 현재로 돌아가세요.',
     large: '클러스터가 너무 커서 학생별 파드를 표시할 수 없습니다.',

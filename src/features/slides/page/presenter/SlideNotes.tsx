@@ -39,7 +39,7 @@ export function SlideNotes({ slide, paused, say }: SlideNotesProps) {
         {hasLeft && <Button onClick={restore}>{tBar('return', { number: at })}</Button>}
       </div>
       <h2>
-        {t('slide')} {at}/{count}
+        {t('slide')} {at || '–'}/{count}
       </h2>
       {name !== '' && (
         <p className="notes__step">

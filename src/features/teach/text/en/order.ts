@@ -26,6 +26,7 @@ export const runningOrder = {
     'Scan the code, and play the rounds in order. Work in pairs: agree on each answer before you select it. Your results stay on your phone.',
   startOver: 'Start over',
   confirm: 'The running order returns to Join, and the slides to their beginning. Your edits to the slides stay.',
-  confirmClass: "It also clears all votes on slides, such as a rehearsal's. They can't be restored.",
+  confirmClass:
+    "It also clears all votes on slides, which can't be undone. The students stay: for another group, start the server with another --data folder.",
   notCleared: "The votes weren't cleared, because the server didn't answer. Try again when it's running.",
 } as const;

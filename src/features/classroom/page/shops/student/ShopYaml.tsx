@@ -1,5 +1,6 @@
 import { useState } from 'react';
 import { useTexts } from '../../../../../app/i18n/index.ts';
+import { openPanel } from '../../../../../app/shell/column/panes.ts';
 import { store } from '../../../../../app/state/index.ts';
 import { Button } from '../../../../../app/ui/index.ts';
 import { Confirmation } from '../Confirmation.tsx';
@@ -8,6 +9,7 @@ import type { Changes } from './useChanges.ts';
 
 function openTerminal(): void {
   showShops(false);
+  openPanel('terminal');
   store().offerLine();
 }
 
