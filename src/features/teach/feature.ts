@@ -5,11 +5,11 @@ import { lazy, lazyAction } from '../../app/ui/lazy.tsx';
 import { shopTexts } from '../classroom/text/index.ts';
 import { orderTexts } from './text/index.ts';
 
-const followClass = lazyAction(() => import('./page/place.ts').then((module) => module.followClass));
+const resumeClass = lazyAction(() => import('./page/decks.ts').then((module) => module.resumeClass));
 
 /** Only a browser that has been used for teaching downloads this at startup. */
 function useRunningOrder(): void {
-  useEffect(() => void (!store().options.embedded && kept('kubeglass.running-order') && followClass()), []);
+  useEffect(() => void (!store().options.embedded && kept('kubeglass.running-order') && resumeClass()), []);
 }
 
 export const teachFeature: Feature = {

@@ -4,6 +4,7 @@ import type { OwnBookmark, SessionFile } from '../../../protocol/index.ts';
 import { beforeReplacing } from '../../../app/state/session/index.ts';
 import { hasWork } from '../../../app/state/session/user-work.ts';
 import { backUp } from '../../../app/state/storage/backup.ts';
+import { builtInDeckOf } from '../../slides/logic/built-in.ts';
 import { isLent, markLent, textOf } from './served-deck.ts';
 import type { ServerFeed } from '../../../app/state/activities/server-feed.ts';
 import type { ServerRequest } from './server-request.ts';
@@ -88,9 +89,13 @@ class ServedWork {
   private updatePrivately(isReset: boolean): void {
     const { slides } = this.store.deck;
     const names = new Set(slides.map(({ name }) => name));
-    const missing = (this.slides ?? this.fromBrowser()).filter(({ name }) => !names.has(name)).length;
+    const known = this.slides ?? this.fromBrowser();
+    const missing = known.filter(({ name }) => !names.has(name)).length;
+    const cluster = slides[0]?.cluster;
+    // The running order keeps the built-in decks. As the server's deck, one would be a second copy with its own edits.
+    const isOwn = cluster !== undefined && (known.length > 0 || !builtInDeckOf(cluster));
     // An edit renames or deletes one slide at a time.
-    const isSameDeck = slides[0]?.cluster !== undefined && missing <= (this.isCarried && !isReset ? 1 : 0);
+    const isSameDeck = isOwn && missing <= (this.isCarried && !isReset ? 1 : 0);
     if (!this.isCarried) this.leftServer();
     this.isCarried = isSameDeck && this.mayWrite;
     if (!this.isCarried) return void (this.slides = undefined);

@@ -80,7 +80,7 @@ test('each tile says why its student is stuck, but only about the present of the
   expect(screen.getByRole('dialog')).not.toHaveTextContent(/Fine|Stuck|Idle/);
   isServed.mockReturnValue(false);
   act(() => store().playback.setState({ playheadUs: null }));
-  await screen.findByText(/^You're in a private cluster/);
+  await screen.findByText(/^To see who is stuck, select/);
   expect(screen.getByRole('dialog')).not.toHaveTextContent(/Fine|Stuck|Idle|Show on the stage/);
 });
 

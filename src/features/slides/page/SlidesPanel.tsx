@@ -35,6 +35,17 @@ async function addSlide(language: Language): Promise<number> {
   return index;
 }
 
+/** A slide's fields open below its title, where a short column has no room for them. */
+const scrollToTop = (item: HTMLElement | null): void => item?.scrollIntoView({ block: 'start' });
+
+const onControlEnter =
+  (run: () => void) =>
+  (event: KeyboardEvent): void => {
+    if (event.key !== 'Enter' || !(event.ctrlKey || event.metaKey)) return;
+    event.preventDefault();
+    run();
+  };
+
 /** Lists a presentation's slides next to the stage. Selecting a slide shows it and opens it for editing. */
 export function SlidesPanel() {
   const { t } = useTexts('slides');
@@ -57,13 +68,8 @@ export function SlidesPanel() {
   if (chosen >= 0 && at !== chosen) edit(-1);
   const edited = at === chosen ? chosen : -1;
   const hidesAfter = shown && edited < 0 && isAnswerHidden(slides, at, open) ? at : Infinity;
-  const addOnEnter = (event: KeyboardEvent): void => {
-    if (event.key !== 'Enter' || !(event.ctrlKey || event.metaKey)) return;
-    event.preventDefault();
-    add();
-  };
   return (
-    <section className="slides" aria-label={t('title')} onKeyDown={addOnEnter}>
+    <section className="slides" aria-label={t('title')} onKeyDown={onControlEnter(add)}>
       <Button look="primary" onClick={add} aria-keyshortcuts="Control+Enter Meta+Enter">
         <Icon name="build" size={14} />
         {t('add')}
@@ -74,14 +80,16 @@ export function SlidesPanel() {
           {t('present')}
         </Button>
       )}
-      <div className="slides__tools">
-        <ReadySlides />
-        {slides.length > 0 && <FileMenu />}
-      </div>
+      <ReadySlides />
+      {slides.length > 0 && <FileMenu />}
       <p className="rail__hint">{t(slides.length === 0 ? 'hint' : 'selectHint')}</p>
       <ol className="slides__list">
         {slides.map(({ name }, index) => (
-          <li key={index} className={index === edited ? 'slides__slide slides__slide--chosen' : 'slides__slide'}>
+          <li
+            key={index}
+            ref={index === edited ? scrollToTop : undefined}
+            className={index === edited ? 'slides__slide slides__slide--chosen' : 'slides__slide'}
+          >
             <button
               type="button"
               className="slides__name"

@@ -1,9 +1,11 @@
 import { useEffect, useState } from 'react';
 import { useStore } from 'zustand';
-import type { OwnBookmark } from '../../../protocol/index.ts';
+import { shop, type OwnBookmark } from '../../../protocol/index.ts';
+import { randomSeed } from '../../../app/state/activities/start-shop.ts';
+import { startAndWait } from './deck-clusters.ts';
 import { parseSessionFile } from '../../../protocol/sessions/session-file.ts';
 import { store } from '../../../app/state/index.ts';
-import { useTexts } from '../../../app/i18n/index.ts';
+import { useLanguage, useTexts } from '../../../app/i18n/index.ts';
 import { openRail } from '../../../app/shell/column/panes.ts';
 import { TeachSection } from '../../../app/shell/teach/TeachSection.tsx';
 import { Button } from '../../../app/ui/index.ts';
@@ -18,6 +20,7 @@ async function browse(key: string): Promise<void> {
 
 interface SavedDeck {
   readonly id: string;
+  readonly savedAtMs: number;
   readonly slides: readonly OwnBookmark[];
 }
 
@@ -28,7 +31,7 @@ async function savedDecks(): Promise<SavedDeck[]> {
   const entries = (await session.saved.list()).filter(({ disposable }) => !disposable);
   const files = await Promise.all(entries.map(({ id }) => session.saved.peek(id).then(parseSessionFile)));
   return files.flatMap((file, at) =>
-    file.ok && file.value.bookmarks?.length ? { id: entries[at]!.id, slides: file.value.bookmarks } : [],
+    file.ok && file.value.bookmarks?.length ? { ...entries[at]!, slides: file.value.bookmarks } : [],
   );
 }
 
@@ -38,9 +41,16 @@ async function browseSaved(id: string): Promise<void> {
   openRail('slides');
 }
 
+/** A session has one deck, so a second deck starts in a new cluster. The first stays in the list. */
+async function startDeck(): Promise<void> {
+  if (store().deck.slides.length === 0 || (await startAndWait(store(), { ...shop, seed: randomSeed() })))
+    openRail('slides');
+}
+
 /** The Teach panel's section for any other deck: a lesson, a file, a new one, or one that is saved in this browser. */
 export function TeachSlides() {
   const [{ t }, { t: tSessions }] = [useTexts('teachSlides'), useTexts('sessions')];
+  const language = useLanguage();
   const [isChoosing, setChoosing] = useState(false);
   const [decks, setDecks] = useState<readonly SavedDeck[]>([]);
   const hasSlides = useStore(store().playback, (state) => state.ownBookmarks.length > 0);
@@ -57,10 +67,12 @@ export function TeachSlides() {
         {t('choose')}
       </Button>
       <Button onClick={() => pickLesson((key) => void browse(key))}>{t('file')}</Button>
-      <Button onClick={() => openRail('slides')}>{t(hasSlides ? 'edit' : 'make')}</Button>
-      {decks.map(({ id, slides }) => (
+      <Button onClick={() => void startDeck()}>{t('make')}</Button>
+      {hasSlides && <Button onClick={() => openRail('slides')}>{t('edit')}</Button>}
+      {decks.map(({ id, slides, savedAtMs }) => (
         <button key={id} type="button" className="link teach__deck" onClick={() => void browseSaved(id)}>
-          {tSessions('slides', { count: slides.length, first: slides[0]!.name })}
+          {tSessions('slides', { count: slides.length, first: slides[0]!.name })} ·{' '}
+          {new Date(savedAtMs).toLocaleString(language, { dateStyle: 'medium', timeStyle: 'short' })}
         </button>
       ))}
       {isChoosing && <LessonDialog actions={actions} onClose={() => setChoosing(false)} />}

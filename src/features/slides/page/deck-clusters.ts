@@ -66,14 +66,15 @@ export function canRunOn({ deck, session, playback }: Store, cluster: SlideClust
 export async function advance(store: Store, toUs: number): Promise<boolean> {
   const { session, playback } = store;
   const { topology } = playback.getState();
-  const goOn = (): void => session.clock({ type: 'advance', toUs });
+  // The user may return to a shared cluster meanwhile, which must not get the slide's time or commands.
+  const goOn = (): void => void (session.isServed || session.clock({ type: 'advance', toUs }));
   goOn();
   // Pausing the clock in the meantime would cancel the advance.
   const timer = setInterval(goOn, CANCELED_MS);
   // Every reset brings a new topology object.
-  await when(store, (state) => state.nowUs >= toUs || state.topology !== topology);
+  await when(store, (state) => state.nowUs >= toUs || state.topology !== topology || session.isServed);
   clearInterval(timer);
-  return playback.getState().topology === topology;
+  return playback.getState().topology === topology && !session.isServed;
 }
 
 /** Runs the open cluster to `toUs`, and gives each command of `cluster` at its time. See `canRunOn`. */

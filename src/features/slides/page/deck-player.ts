@@ -29,7 +29,7 @@ import {
 } from '../../../app/state/index.ts';
 import { arrowsOf, recoverArrows } from './arrows.ts';
 import { figureShownBy } from './figure.ts';
-import { showSplitFirst } from './votes.ts';
+import { askedPoll, showSplitFirst, totalOf } from './votes.ts';
 import { previousMomentUs } from './slide-context.ts';
 
 const completeDeck = lazyAction(() => import('./complete-deck.ts').then((module) => module.completeDeck));
@@ -75,6 +75,9 @@ const LONG_CHANGE_US = 10_000_000;
 /** A shorter change before a question is a message that it asks about. */
 const SET_UP_US = 200_000;
 
+/** A presenter notices when a slide takes this long to appear, in real milliseconds. */
+const SLOW_MS = 700;
+
 /** Returns the store's only player. */
 export const playerOf = memoized((store: Store) => new DeckPlayer(store));
 
@@ -89,6 +92,7 @@ class DeckPlayer implements SlidePlayer {
   private readonly store: Store;
   /** How many commands lead up to the current slide's moment. */
   private prepared = 0;
+  private movingSinceMs = 0;
   private queue: Promise<unknown> = Promise.resolve();
   /** The change that is playing. */
   private change: Change | undefined;
@@ -117,7 +121,9 @@ class DeckPlayer implements SlidePlayer {
    */
   walk(by: 1 | -1): Promise<void> {
     // Someone who sees no change presses again, and doesn't mean to skip slides.
-    if (by > 0 && isPlaceholder(this.store.deck.slides[this.target.getState() ?? -1]))
+    const target = this.target.getState();
+    const isSlow = target !== undefined && performance.now() - this.movingSinceMs > SLOW_MS;
+    if (by > 0 && (isSlow || isPlaceholder(this.store.deck.slides[target ?? -1])))
       return this.queue.then(() => undefined);
     if (by > 0 && this.store.deck.state.getState().change === 'paused') return this.togglePause();
     const { saved } = this.store.session;
@@ -130,7 +136,8 @@ class DeckPlayer implements SlidePlayer {
       if (!shown || !slide) return this.goWhenReady(by > 0 ? at + 1 : at);
       if (by < 0) return this.goWhenReady(at - 1);
       if (showSplitFirst(this.store)) return undefined;
-      const hasNothingToShow = isPrediction(deck.slides, at) && !slide.covered && isStill(slide);
+      const isEmptyPoll = slide.right === undefined && totalOf(askedPoll(this.store)?.counts) === 0;
+      const hasNothingToShow = (isPrediction(deck.slides, at) || isEmptyPoll) && !slide.covered && isStill(slide);
       if (!open && !hasNothingToShow) return deck.open();
       if (await this.press?.(slide, ran)) return undefined;
       return this.goWhenReady(at + 1, { leftUs: this.startOfChange(slide) });
@@ -242,6 +249,7 @@ class DeckPlayer implements SlidePlayer {
     const isCut = isStill(slide) && (isWalk || isPartial || needsPresent(slide));
     const isAnimated = isAskedFor || !isMotionReduced(store);
     deck.isMoving = true;
+    this.movingSinceMs = performance.now();
     this.target.setState(index, true);
     try {
       store.replay.pause();
@@ -255,6 +263,7 @@ class DeckPlayer implements SlidePlayer {
         const startsEarly = isLong && endOf(slide) === slide.atUs && isAnimated;
         if (startsEarly) this.arrive(slide, fromUs, isAnimated);
         await runOn(store, slide.cluster, endOf(slide));
+        if (store.session.isServed) return deck.state.setState({ shown: false, open: true });
         if (!startsEarly) await recoverArrows(store, index);
         if (fromUs === undefined) this.turnTo(slide, index, fromUs, kept);
         if (!startsEarly) this.arrive(slide, fromUs, isAnimated);

@@ -1,8 +1,9 @@
 import { openRail } from '../../../app/shell/column/panes.ts';
-import { navigate, store } from '../../../app/state/index.ts';
+import { kept, navigate, store } from '../../../app/state/index.ts';
+import { whenLoaded } from '../../../app/state/time/waiting.ts';
 import { playerOf } from '../../slides/page/deck-player.ts';
 import { findLesson, openSavedDeck, presentLesson, presentOnceOpen } from '../../slides/page/present-lesson.ts';
-import { followClass, openDeckPart, place, type DeckPart } from './place.ts';
+import { followClass, KEY, openDeckPart, place, type DeckPart } from './place.ts';
 
 /** Opens a part's deck as the teacher left it, or else makes it. Resolves to false if that fails, and says why. */
 async function openDeck(part: DeckPart): Promise<boolean> {
@@ -37,6 +38,16 @@ export async function previewDeck(part: DeckPart): Promise<void> {
   if (await openAt(part, nextSlideOf(part))) openRail('slides');
 }
 
-export async function printDeck(part: DeckPart): Promise<void> {
-  if (await openDeck(part)) navigate({ dialog: 'handout' });
+export async function openDialogFor(part: DeckPart, dialog: 'handout' | 'share'): Promise<void> {
+  if (await openDeck(part)) navigate({ dialog });
+}
+
+/** Call this at startup. A server's page reloads into the shared cluster, so a presenter's deck has to be opened again. */
+export async function resumeClass(): Promise<void> {
+  followClass();
+  const part = kept(KEY, 'tab') as DeckPart | undefined;
+  if (!part || location.hash !== '') return;
+  await whenLoaded(store());
+  // The slides then return to the presenter's place by themselves.
+  if (store().session.isServed && !openDeckPart()) await openDeck(part);
 }

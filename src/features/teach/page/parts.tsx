@@ -7,7 +7,7 @@ import { Button } from '../../../app/ui/index.ts';
 import type { TeacherView } from '../../classroom/page/JoinCode.tsx';
 import { ShopsButton } from '../../classroom/page/shops/ShopsButton.tsx';
 import { openHomework } from '../../homework/page/open.ts';
-import { presentDeck, presentJoining, previewDeck, printDeck } from './decks.ts';
+import { openDialogFor, presentDeck, presentJoining, previewDeck } from './decks.ts';
 import { finish, place, type DeckPart, type Part } from './place.ts';
 import { RoundsCode } from './RoundsCode.tsx';
 
@@ -69,8 +69,11 @@ function DeckButtons({ part }: { readonly part: DeckPart }) {
         <SlowButton look="quiet" run={() => previewDeck(part)}>
           {t('preview')}
         </SlowButton>
-        <SlowButton look="quiet" run={() => printDeck(part)}>
+        <SlowButton look="quiet" run={() => openDialogFor(part, 'handout')}>
           {tSlides('handout')}
+        </SlowButton>
+        <SlowButton look="quiet" run={() => openDialogFor(part, 'share')}>
+          {t('share')}
         </SlowButton>
       </div>
     </>

@@ -3,15 +3,16 @@ import { createStore } from 'zustand/vanilla';
 import { openRail } from '../../../app/shell/column/panes.ts';
 import { keep, kept, pageState, store } from '../../../app/state/index.ts';
 import { memoized } from '../../../protocol/collections.ts';
+import { builtInDeckOf, type BuiltInDeck } from '../../slides/logic/built-in.ts';
+import { isPlaceholder } from '../../slides/logic/placeholders.ts';
+import type { OwnBookmark } from '../../../protocol/index.ts';
 
 /** The parts of a class in order, with their minutes. */
 export const MINUTES = { join: 5, lecture: 50, activity: 20, recap: 10, homework: 5 } as const;
 export type Part = keyof typeof MINUTES;
 export const PARTS = Object.keys(MINUTES) as readonly Part[];
 
-/** The parts that are built-in decks, by their lessons' keys. A deck is recognized by its cluster's seed. */
-export const SEEDS = { lecture: 'lecture-1', recap: 'recap-1' } as const;
-export type DeckPart = keyof typeof SEEDS;
+export type DeckPart = BuiltInDeck;
 
 export interface Place {
   readonly part: Part;
@@ -22,7 +23,8 @@ export interface Place {
   readonly decks: Partial<Record<DeckPart, { readonly session: string; readonly source: string }>>;
 }
 
-const KEY = 'kubeglass.running-order';
+/** In the tab's own storage, it names the deck that is being presented. */
+export const KEY = 'kubeglass.running-order';
 export const START = { part: 'join', done: [], slides: {} } as const;
 
 function storedPlace(): Place {
@@ -45,8 +47,7 @@ export const finish = (part: Part): void =>
 /** The part whose deck is open. One step that a link shows by itself isn't the deck. */
 export function openDeckPart(): DeckPart | undefined {
   const { deck } = store();
-  const seed = deck.slides.length > 1 && (deck.slides[0]!.cluster ?? deck.cluster()).seed;
-  return (['lecture', 'recap'] as const).find((part) => SEEDS[part] === seed);
+  return deck.slides.length > 1 ? builtInDeckOf(deck.slides[0]!.cluster ?? deck.cluster()) : undefined;
 }
 
 /** The lecture's first slide is for joining. Going back to it for a latecomer keeps the place. */
@@ -54,18 +55,34 @@ function noteSlide(): void {
   const [part, { deck }] = [openDeckPart(), store()];
   const [{ at, shown }, count] = [deck.state.getState(), deck.slides.length];
   if (!part || !shown || !pageState.getState().presenting) return;
+  keep(KEY, part, 'tab');
   if (part === 'lecture' && at === 0) return finish('join');
   const isLast = at === count - 1;
   place.setState(({ slides }) => ({ part, slides: { ...slides, [part]: isLast ? undefined : { at, count } } }));
   if (isLast) finish(part);
 }
 
-const follow = memoized(({ deck, options }: ReturnType<typeof store>): true => {
+/** Keeps the place on its slide when another one is added, deleted or moved. */
+function followEdit(before: readonly OwnBookmark[]): void {
+  const [part, { slides }] = [openDeckPart(), store().deck];
+  const last = part && place.getState().slides[part];
+  const at = last && before.length === last.count ? slides.findIndex(({ name }) => name === before[last.at]!.name) : -1;
+  // Slides that are still being made all have one name.
+  if (at < 0 || isPlaceholder(slides[at])) return;
+  place.setState((now) => ({ slides: { ...now.slides, [part!]: { at, count: slides.length } } }));
+}
+
+const follow = memoized(({ deck, options, playback }: ReturnType<typeof store>): true => {
   deck.state.subscribe(noteSlide);
   pageState.subscribe(({ presenting }, before) => {
     if (presenting && !before.presenting) noteSlide();
-    if (before.presenting && !presenting && openDeckPart()) openRail('teach');
+    if (presenting || !before.presenting) return;
+    keep(KEY, undefined, 'tab');
+    if (openDeckPart()) openRail('teach');
   });
+  playback.subscribe(
+    ({ ownBookmarks }, before) => ownBookmarks !== before.ownBookmarks && followEdit(before.ownBookmarks),
+  );
   options.feed?.subscribe(({ class: now }, { class: before }) => {
     if (now?.role !== 'teacher' || before?.role !== 'teacher' || !now.shops === !before.shops) return;
     if (now.shops) return place.setState({ part: 'activity' });

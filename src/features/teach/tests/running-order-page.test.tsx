@@ -4,8 +4,9 @@ import { openApp } from '../../../../tests/harness/app.tsx';
 import { click, find, press, region } from '../../../../tests/harness/app/find.ts';
 import { pageState, store } from '../../../app/state/index.ts';
 import { loadLesson } from '../../lesson/page/index.ts';
-import { changeSlide } from '../../slides/page/edit.ts';
-import { MINUTES, place, SEEDS, START } from '../page/place.ts';
+import { changeSlide, moveSlide } from '../../slides/page/edit.ts';
+import { SEEDS } from '../../slides/logic/built-in.ts';
+import { MINUTES, place, START } from '../page/place.ts';
 
 beforeEach(() => place.setState({ ...START, decks: {} }));
 
@@ -32,6 +33,10 @@ test('the lecture goes on at its slide and with its edits, after the activity ha
     done: ['join'],
     slides: { lecture: { at: 2 } },
   });
+
+  act(() => moveSlide(store(), 2, -1));
+  expect(await currentPart()).toHaveTextContent('Slide 2 of');
+  act(() => moveSlide(store(), 1, 1));
 
   await press(/Activity/);
   await press('Show the QR code');

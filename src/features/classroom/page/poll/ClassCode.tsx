@@ -17,12 +17,12 @@ import './class-code.css';
 
 /** The session's link. If the session contains Secrets, the presenter has to confirm before the code appears. */
 function SessionCode() {
-  const { t } = useTexts('share');
+  const [{ t }, { t: tPoll }] = [useTexts('share'), useTexts('poll')];
   const [atUs] = useState(() => store().playback.getState().playheadUs);
   const [secrets, setSecrets] = useState(false);
   const link = useShareLink(atUs, { secrets, fromStart: true, isLive: true });
   if (link.status !== 'ready') return <LinkProblem link={link} onShareSecrets={() => setSecrets(true)} />;
-  return <QrCode text={roomAddress() + new URL(link.address).hash} label={t('code')} tooLong={t('codeTooLong')} />;
+  return <QrCode text={roomAddress() + new URL(link.address).hash} label={t('code')} tooLong={tPoll('noQuestion')} />;
 }
 
 /** A link to the question and its choices only. */

@@ -3,6 +3,8 @@ export const poll = {
   code: 'QR code for the question',
   open: 'Preview the phone view',
   tooLong: 'This question is too long for a QR code. Shorten it, or click here to open it.',
+  noQuestion:
+    'No question is open, and this session is too long for a QR code. To send it, use Share after presenting.',
   hint: 'Scan the code, choose an answer and hold up your phone to show its letter and color.',
   scan: 'Scan the code and choose an answer.',
   answers_one: '{{count}} answer',

@@ -51,7 +51,7 @@ export const shops = {
       facts: 'Your users visit the shop, and the shop needs the cart to answer them. Your teacher chooses the node.',
       begins: '0 s: power off',
       takeaway:
-        "Every part of an app needs a pod on a second node, or it's down until that pod is replaced. Even with one, some requests can fail until Kubernetes notices.",
+        "Every part of an app needs a pod on a second node, or it's down until its only pod is replaced. Even with a second pod, some requests can fail until Kubernetes notices.",
       question:
         'Discuss: which shops would survive the loss of any node? Select a shop to see the reason for its result.',
     },
@@ -123,7 +123,7 @@ export const shops = {
     predicted_other: '{{count}} predicted Up.',
     untested_one: "{{count}} other shop wasn't tested.",
     untested_other: "{{count}} other shops weren't tested.",
-    previous: 'In the last try, {{up}} of {{shops}} stayed up without luck.',
+    previous: 'In the last try, {{up}} of {{shops}} stayed up, not counting lucky ones.',
   },
   hint: {
     prepare:
@@ -354,7 +354,7 @@ export const shops = {
   },
   recap: {
     title: 'Summary',
-    try: 'Try {{attempt}}: {{up}} of {{shops}} up without luck',
+    try: 'Try {{attempt}}: {{up}} of {{shops}} up, not counting lucky ones',
     untested: 'Try {{attempt}}: no shop was tested',
   },
   briefing: {

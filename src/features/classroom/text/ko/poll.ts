@@ -5,6 +5,8 @@ export const poll: Translation<typeof english> = {
   code: '질문의 QR 코드',
   open: '휴대폰에 보이는 화면 열기',
   tooLong: '질문이 길어 QR 코드에 담을 수 없습니다. 질문을 줄이거나 여기를 눌러 여세요.',
+  noQuestion:
+    '진행 중인 질문이 없고, 세션은 길어서 QR 코드에 담을 수 없습니다. 발표를 마친 뒤 공유에서 링크를 보내세요.',
   hint: '코드를 찍고 답을 고른 다음 휴대폰을 들어 보이세요. 선택한 답이 화면에 글자와 색으로 표시됩니다.',
   scan: '코드를 스캔하고 답을 고르세요.',
   answers_one: '응답 {{count}}건',

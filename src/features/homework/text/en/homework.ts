@@ -58,7 +58,7 @@ export const homework = {
     long: 'Or post this link on a course page. It has the same contents, but mail and chat programs may cut it off.',
     link: 'Homework link',
     onlyHere:
-      'This link needs your computer, so it may not work at home. Send the homework file together with kubeglass.html, or upload kubeglass.html to a web server and hand out from there.',
+      'This link needs your computer, so it may not work at home. Send the homework file together with kubeglass.html from the project’s releases, or upload that file to a web server and hand out from there.',
     keep: '2. Keep the original. You need this version of the lesson for grading.',
     download: 'Download the original',
     translation: { en: 'Download the English translation', ko: 'Download the Korean translation' },

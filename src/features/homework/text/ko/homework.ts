@@ -55,7 +55,7 @@ export const homework: Translation<typeof english> = {
     long: '강의 페이지에는 아래 링크를 게시해도 됩니다. 내용은 같지만 메일이나 메신저에서는 잘릴 수 있습니다.',
     link: '숙제 링크',
     onlyHere:
-      '이 링크는 내 컴퓨터가 있어야 열리므로 집에서는 안 열릴 수 있습니다. 숙제 파일과 kubeglass.html을 함께 보내거나, 웹 서버에 올린 Kubeglass에서 배포하세요.',
+      '이 링크는 내 컴퓨터가 있어야 열리므로 집에서는 안 열릴 수 있습니다. 숙제 파일과 프로젝트 릴리스의 kubeglass.html을 함께 보내거나, 웹 서버에 올린 Kubeglass에서 배포하세요.',
     keep: '2. 원본을 보관하세요. 채점할 때 이 버전의 레슨이 필요합니다.',
     download: '원본 내려받기',
     translation: { en: '영어 번역 내려받기', ko: '한국어 번역 내려받기' },

@@ -21,9 +21,10 @@ export const runningOrder = {
   present: { lecture: 'Present the lecture', recap: 'Present the recap' },
   continue: 'Continue at slide {{at}}',
   preview: 'Preview or edit',
+  share: 'Send or embed',
   play: 'Play a round here',
   rounds:
-    'Scan the code, and play the rounds in order. Work in pairs: agree on each answer before you select it. Your results stay on your phone.',
+    'Scan the code, and play as many of the rounds as you can. Work in pairs: agree on each answer before you select it. Your results stay on your phone.',
   startOver: 'Start over',
   confirm: 'The running order returns to Join, and the slides to their beginning. Your edits to the slides stay.',
   confirmClass:
