@@ -229,3 +229,14 @@ test("in a class, a student's controls are off, and the teacher's command in the
   await store.act({ type: 'kubectl', line: 'get nodes' });
   expect(store.playback.getState()).toMatchObject({ branch, playheadUs: null, isLocked: false });
 });
+
+test("the lecture doesn't become the shared cluster's deck, where it would be a second copy", async () => {
+  const tab = await visit(teacher);
+  const { store } = tab;
+  const bookmarks = [{ ...slide, cluster: { ...store.deck.cluster([]), seed: 'lecture-1' } }, otherSlide];
+  store.start({ ...options.session, seed: 'lecture-1', bookmarks }, 'lesson');
+  await shows(tab, 'lecture-1');
+  await store.open('');
+  await shows(tab, 'class');
+  expect(store.deck.slides).toEqual([]);
+});

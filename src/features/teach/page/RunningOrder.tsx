@@ -27,8 +27,8 @@ export function RunningOrder() {
           return (
             <li key={part} aria-current={part === current ? 'step' : undefined}>
               <button type="button" aria-expanded={part === current} onClick={() => place.setState({ part })}>
-                <i className={isDone ? 'is-done' : undefined} role="img" aria-label={isDone ? t('done') : ''}>
-                  {isDone ? <Check size={14} /> : index + 1}
+                <i className={isDone ? 'is-done' : undefined}>
+                  {isDone ? <Check size={14} role="img" aria-label={t('done')} /> : index + 1}
                 </i>
                 <b>{t(`parts.${part}`)}</b>
                 {slide && <span>{t('stoppedAt', { at: slide.at + 1, count: slide.count })} · </span>}
