@@ -69,7 +69,8 @@ export function Slide({ presenting }: { readonly presenting: boolean }) {
     step: { id: String(at), title, blocks: [...blocks, ...ending] },
     back: { label: tGuide('back'), run: at > 0 ? () => void deck.walk(-1) : undefined },
     next: { label: tGuide('next'), run: isLast ? undefined : () => void deck.walk(1) },
-    leave: presenting ? undefined : { label: t('leave'), run: leave },
+    // An embedded page has no way back to its slides.
+    leave: presenting || store().options.embedded ? undefined : { label: t('leave'), run: leave },
   };
   const replay = (fromUs?: number): void =>
     void (fromUs === undefined ? deck.show(0) : playerOf(store()).playFrom(fromUs));
