@@ -136,7 +136,8 @@ class DeckPlayer implements SlidePlayer {
       if (!shown || !slide) return this.goWhenReady(by > 0 ? at + 1 : at);
       if (by < 0) return this.goWhenReady(at - 1);
       if (showSplitFirst(this.store)) return undefined;
-      const isEmptyPoll = slide.right === undefined && totalOf(askedPoll(this.store)?.counts) === 0;
+      // An opening poll without votes has nothing to reveal, and the deck would seem stuck.
+      const isEmptyPoll = at === 0 && slide.right === undefined && totalOf(askedPoll(this.store)?.counts) === 0;
       const hasNothingToShow = (isPrediction(deck.slides, at) || isEmptyPoll) && !slide.covered && isStill(slide);
       if (!open && !hasNothingToShow) return deck.open();
       if (await this.press?.(slide, ran)) return undefined;

@@ -7,12 +7,13 @@ export interface Question {
 
 export const LETTERS = 'ABCDEF';
 const PREFIX = '#ask=';
+const NOTES_PAGE = 'notes.html';
 
 const POLL = /&poll=([\w-]+)$/;
 
 /** The page that shows ballots. Without `notes.html`, it's the single file, whose host may need its query to find it. */
 export const ballotPage = (page: string, hasNotesPage: boolean): string =>
-  hasNotesPage ? new URL('notes.html', page).href : `${page}${page.includes('?') ? '&' : '?'}notes`;
+  hasNotesPage ? new URL(NOTES_PAGE, page).href : `${page}${page.includes('?') ? '&' : '?'}notes`;
 
 /**
  * Builds the URL that opens a question on a phone. It contains the whole question, so no server is needed. `page` is
