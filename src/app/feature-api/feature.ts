@@ -197,6 +197,8 @@ export interface LinkRoute {
 export interface LastOpen {
   /** Opens it again. Check `isWanted` after waiting for anything, because a link may have been opened since. */
   readonly resume: (isWanted: () => boolean) => void;
+  /** Whether it continues in this tab's saved cluster. That then opens even on a server, and with its clock paused. */
+  readonly usesSavedCluster?: () => boolean;
   /** A link opens instead, so a reload of this tab must not resume it either. Saved work and other tabs stay as is. */
   readonly forget: () => void;
 }

@@ -124,8 +124,8 @@ export class Store {
   }
 
   /** Opens the link's session, the saved session, or a new one. */
-  open(hash: string): Promise<void> {
-    return this.session.open(hash);
+  open(hash: string, isResuming = false): Promise<void> {
+    return this.session.open(hash, isResuming);
   }
 
   /** Starts another session. The current one stays on screen until the new one is ready. */

@@ -21,15 +21,16 @@ export async function openAddress(cause: 'load' | 'hashchange', hash = location.
   const isLink = namesTarget || asked.at !== undefined || asked.slide !== undefined;
   const count = namesTarget ? ++linkCount : linkCount;
   if (cause === 'load') restoreRetry();
-  if (cause === 'load' && !options.embedded)
-    for (const { forget, resume } of contributions('lastOpen')) {
-      if (namesTarget) forget();
-      else resume(() => count === linkCount);
-    }
+  const lastOpen = cause === 'load' && !options.embedded ? contributions('lastOpen') : [];
+  for (const { forget, resume } of lastOpen) {
+    if (namesTarget) forget();
+    else resume(() => count === linkCount);
+  }
+  const isResuming = lastOpen.some((last) => last.usesSavedCluster?.());
   // Learn, Build or Break would cover what the link opens.
   if (namesTarget && store().settings.getState().railTab !== 'slides') closePane('rail');
   if (isLink) void arrive(asked, playback.getState().topology);
-  if (cause === 'load' || namesTarget) await store().open(asked.opens);
+  if (cause === 'load' || namesTarget) await store().open(asked.opens, isResuming);
   // An embedded stage isn't saved, so it needs its link again after a reload.
   if (isLink && !options.embedded) replaceAddress(location.pathname + location.search);
 }

@@ -1,5 +1,11 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { defaultTopology, freshSession, type HostMessage, type ViewerMessage } from '../../../protocol/index.ts';
+import {
+  defaultTopology,
+  freshSession,
+  type HostMessage,
+  type SessionFile,
+  type ViewerMessage,
+} from '../../../protocol/index.ts';
 import { CURRENT_REVISION } from '../../../protocol/sessions/revision.ts';
 import type { HostListener } from './host-port.ts';
 import { memorySessions } from './session-storage.ts';
@@ -22,15 +28,19 @@ const reset = (readOnly = false): HostMessage => ({
   ...(readOnly ? { readOnly } : {}),
 });
 
-function open(hash = '') {
+function open(hash = '', last?: SessionFile) {
   const wires: { listener: HostListener; heard: ViewerMessage[] }[] = [];
   const workers: ViewerMessage[] = [];
+  let worker: HostListener | undefined;
   const notices: SessionNotice['about'][] = [];
-  const saved = memorySessions();
+  const saved = memorySessions(last);
   const session = new Session({
     saved,
     nextFrame: (callback) => callback(),
-    connect: () => ({ post: (message) => void workers.push(message), close: () => undefined }),
+    connect: (listener) => {
+      worker = listener;
+      return { post: (message) => void workers.push(message), close: () => undefined };
+    },
     attach: (listener) => {
       const heard: ViewerMessage[] = [];
       wires.push({ listener, heard });
@@ -45,8 +55,8 @@ function open(hash = '') {
     progress: () => undefined,
     notice: ({ about }) => void notices.push(about),
   });
-  void session.open(hash);
-  return { session, wires, workers, notices, saved };
+  void session.open(hash, last !== undefined);
+  return { session, wires, workers, notices, saved, fromWorker: (message: HostMessage) => worker!.message(message) };
 }
 
 test('a served page watches: it starts nothing, plays nothing and saves nothing', async () => {
@@ -96,4 +106,13 @@ test('a share link stands alone', async () => {
   const { session, wires, workers } = open(encodeShareLink(freshSession('linked')));
   await expect.poll(() => workers).toEqual([{ type: 'start', session: freshSession('linked') }]);
   expect([wires.length, session.isServed]).toEqual([0, false]);
+});
+
+test("a reload can continue this tab's private cluster with its clock paused, and then return to the shared one", async () => {
+  const { session, wires, workers, fromWorker } = open('', freshSession('homework'));
+  await expect.poll(() => workers).toEqual([{ type: 'start', session: freshSession('homework') }]);
+  fromWorker(reset());
+  expect([wires.length, session.isServed, workers.map(({ type }) => type)]).toEqual([0, false, ['start']]);
+  await session.open('');
+  expect([wires.length, session.isServed]).toEqual([1, true]);
 });

@@ -72,15 +72,19 @@ export class Session {
     return withGiven(this.current, [...this.given, ...unheard]);
   }
 
-  /** Opens the link's session, or else the saved one, or else a new one. */
-  async open(hash: string): Promise<void> {
-    if (this.world.attach && !standsAlone(hash)) return this.attach();
+  /**
+   * Opens the link's session, or else the server's, or else the saved one, or else a new one. With `isResuming`, it
+   * skips the server's and leaves the clock paused, for an activity that continues in the saved session.
+   */
+  async open(hash: string, isResuming = false): Promise<void> {
+    const attaches = this.world.attach && !isResuming;
+    if (attaches && !standsAlone(hash)) return this.attach();
     const request = ++this.requests;
     const asked =
       (await this.world.named?.(hash)) ?? (await accepted(await foundInLink(hash), this.saved, this.notify));
     const linked = asked && (await this.world.admits?.(asked)) !== false ? asked : undefined;
     if (request !== this.requests) return;
-    if (this.world.attach && !linked) return this.attach();
+    if (attaches && !linked) return this.attach();
     if (!linked && this.port) return;
     const last = linked ? undefined : await foundLast(this.world.saved);
     const session = linked ?? (await accepted(last, this.saved, this.notify)) ?? this.world.first ?? freshSession();
@@ -88,7 +92,7 @@ export class Session {
     // Don't overwrite an unreadable session, because a newer Kubeglass may read it. A linked one gets a new ID.
     if (last?.checked.ok === false) this.keeper.leave();
     if (linked) this.leaveFor(session, { origin: originOfLink(hash) });
-    this.load(session);
+    this.load(session, { paused: isResuming });
     // Save right away, because the page removes the link from the URL after opening it.
     if (linked) await this.keeper.now();
     if (!linked && session !== this.world.first && session.commands.length > 0)

@@ -142,6 +142,11 @@ test("a class of three works, and one student can't disturb the others", async (
   await minjun.getByRole('tab', { name: 'Learn' }).click();
   await minjun.locator('.course__stop button').first().click();
   await barOf(minjun).getByText('Private cluster').waitFor();
+  await expect.poll(() => minjun.evaluate("sessionStorage['kubeglass.lesson']"), { timeout: 60_000 }).toBeTruthy();
+  const step = await minjun.locator('.guide__title').innerText();
+  await minjun.reload();
+  await minjun.locator('.guide__title').getByText(step).waitFor();
+  await barOf(minjun).getByText('Private cluster').waitFor();
 
   await poll(teacher, ada, eve);
   await barOf(minjun).getByText('Your teacher is presenting.').waitFor();
@@ -163,6 +168,8 @@ test("a class of three works, and one student can't disturb the others", async (
   await teacher.getByText('Students (2 of 2 connected)').waitFor();
 
   await button(minjun, 'Back to class').click();
+  await slideOf(minjun).getByText('Who notices first?').waitFor();
+  await minjun.reload();
   await slideOf(minjun).getByText('Who notices first?').waitFor();
   expect((await asTeacher('/api/v1/namespaces/student-ada/configmaps/mine')).status).toBe(200);
   expect(errors).toEqual([]);

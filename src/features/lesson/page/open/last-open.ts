@@ -15,6 +15,7 @@ export const lastLesson: LastOpen = {
     if (attempt !== undefined) void resumeAttempt(attempt, isWanted);
     else if (kept('kubeglass.lesson', 'tab') ?? kept('kubeglass.lesson')) void resumeLesson(store(), isWanted);
   },
+  usesSavedCluster: () => kept('kubeglass.attempt', 'tab') === undefined && Boolean(kept('kubeglass.lesson', 'tab')),
   forget: () => {
     keep('kubeglass.attempt', undefined, 'tab');
     // Without a value of its own, this tab would take another tab's position.

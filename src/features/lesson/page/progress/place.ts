@@ -94,7 +94,8 @@ export function lessonToResume(seed: string): string | undefined {
 export async function resumeLesson(store: Store, isWanted = () => true): Promise<void> {
   await when(store, ({ ready }) => ready);
   const key = lessonToResume(store.playback.getState().seed);
-  if (key === undefined || !isWanted()) return;
+  if (!isWanted()) return;
+  if (key === undefined) return kept(KEY, 'tab') ? continueWithoutLesson(store) : undefined;
   if (!findEntry(key) && kept(KEY, 'tab') === undefined) {
     // A new tab opens the session that was saved last, which may be that of a stale tab.
     const lesson = await loadLesson(key).catch(() => undefined);
@@ -103,6 +104,13 @@ export async function resumeLesson(store: Store, isWanted = () => true): Promise
   }
   concealEarly(store, key);
   enterLesson(key, store);
+}
+
+/** The saved cluster was opened privately and paused for this tab's lesson, but belongs to something else. */
+async function continueWithoutLesson(store: Store): Promise<void> {
+  keep(KEY, '', 'tab');
+  if (store.options.attach) await store.open('');
+  else store.clock({ type: 'play' });
 }
 
 /** Continues the lesson with this key where the learner left it, or leaves the open one if the key is undefined. */
