@@ -21,7 +21,7 @@ test('a browser that release f19bb757 left has its homework, sessions, slides, p
   await press(`Continue as Bo "B" O'Neil`);
   await says('Who made the pod?');
   await press('Hand in');
-  await shows(`Bo "B" O'Neil: 1 of 3 steps passed.`);
+  await shows(`Bo "B" O'Neil: 1 of 2 tasks solved`);
   await app.user.keyboard('{Escape}');
 
   const { session } = store();

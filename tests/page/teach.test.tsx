@@ -2,6 +2,7 @@ import { fireEvent, screen } from '@testing-library/react';
 import { expect, test } from 'vitest';
 import manual from '../../docs/CLASSROOM.md?raw';
 import { pageState } from '../../src/app/state/index.ts';
+import { builtInLesson } from '../harness/lessons.ts';
 import { openApp } from '../harness/app.tsx';
 import { download } from '../harness/app/download.ts';
 import { click, find, press, region, shows } from '../harness/app/find.ts';
@@ -36,12 +37,12 @@ test('a lesson is found by chapter or search, previewed and opened as slides', a
   expect(pageState.getState().presenting).toBe(false);
 });
 
-test('long homework is a file that a student opens, and its guide counts the steps that are graded', async () => {
+test('homework is a file that a student opens, and its guide counts the steps that are graded', async () => {
   await openApp();
   await click('tab', 'Teach');
   await press(/Homework/);
   await press('Hand out');
-  await click('radio', /^Rolling updates/);
+  await click('checkbox', /^Rolling updates/);
   await press('Use this lesson');
   const file = await download('Download the homework file');
   await press('Close');
@@ -51,7 +52,8 @@ test('long homework is a file that a student opens, and its guide counts the ste
   await fill('textbox', 'Your name', 'Ada');
   await press('Start');
   await shows('How do the pods get a new version?');
-  const [, total] = /1 of (\d+)/.exec((await region('Lesson')).textContent)!;
+  await shows(`1 of ${builtInLesson('deployment').steps.length - 1}`, await region('Lesson'));
   await press('Hand in');
-  await shows(`Ada: 0 of ${total} steps passed.`);
+  await shows('Ada: 0 of 3 tasks solved, 0 of 1 question right');
+  expect(JSON.parse(await download('Download file'))).toMatchObject({ lesson: 'deployment', date: expect.any(String) });
 });

@@ -45,8 +45,8 @@ export const homeworkFeature: Feature = {
   describeWork: lazyModule(() => import('./page/describe-work.ts').then((module) => module.describeHomework), withText),
   files: {
     openText: (name, text) => {
-      const kind = /^\s*\{\s*"kubeglass":\s*"([\w-]+)"/.exec(text)?.[1];
-      return kind === 'homework' ? openFile(text) : kind === 'hand-in' && gradeText(name, text);
+      const kind = /^\s*\{\s*"kubeglass":\s*"([\w-]+)"/.exec(text)?.[1] ?? '';
+      return /^homework(-set)?$/.test(kind) ? openFile(text) : /^hand-in(-set)?$/.test(kind) && gradeText(name, text);
     },
   },
   HandInPage: lazy(() => import('./page/GradedHandIn.tsx').then((module) => module.GradedHandIn), withText),

@@ -10,20 +10,22 @@ import {
   readLesson,
   readTranslation,
 } from '../../lesson/logic/index.ts';
-import { csvOf } from '../logic/report.ts';
-import { gradebookCsv, gradebooks, type Gradebook } from '../logic/gradebook.ts';
+import { gradebooks, type Gradebook, gradesCsv } from '../logic/gradebook.ts';
+import { rowOf } from '../logic/hand-in.ts';
+import { isSetFile, misfitIn, readHomeworkFile } from '../logic/homework-file.ts';
 import { effortOf } from '../logic/grade-request.ts';
 import { isUnconfirmed, type Row } from '../logic/result.ts';
 import { textOf } from '../../lesson/command/lesson-file.ts';
 import { readInputs, type Input } from './inputs.ts';
-import { tableOf } from './table.ts';
+import { setTableOf, tableOf } from './table.ts';
 import { gradeAll } from './threads.ts';
 
 const USAGE =
-  'usage: kubeglass grade [--csv FILE [--gradebook NAME]] [--language en|ko] [--timeout SECONDS] LESSON.md HAND-IN…';
+  'usage: kubeglass grade [--csv FILE [--gradebook NAME]] [--language en|ko] [--timeout SECONDS] LESSON.md|SET.json HAND-IN…';
 
 interface Job {
-  readonly lesson: Lesson;
+  /** One lesson, or the lessons of a set. */
+  readonly lessons: readonly Lesson[];
   readonly inputs: readonly Input[];
   readonly csv: string | undefined;
   readonly gradebook: Gradebook | undefined;
@@ -38,6 +40,15 @@ function lessonAt(path: string): Lesson {
   if (problem.reason === 'isTranslation')
     throw new Error(`${path} is a translation; give the lesson that it translates`);
   throw new Error(`the first file must be the lesson, but ${path}:${problem.line}: ${problemMessage(problem)}`);
+}
+
+/** The lessons in a set's file. */
+function setAt(path: string): Lesson[] {
+  const files = readHomeworkFile(textOf(path))?.lessons ?? [];
+  const lessons = files.map(({ source }) => readLesson(source)).flatMap((read) => (read.ok ? read.value : []));
+  if (lessons.length < Math.max(1, files.length) || misfitIn(lessons))
+    throw new Error(`${path} is damaged, or needs a newer Kubeglass; download the homework file again`);
+  return lessons;
 }
 
 /** Adds the translation beside a graded lesson's file, if there is one, for the names of its tests. */
@@ -74,14 +85,15 @@ function parse(argv: readonly string[]): Job {
   const gradebook = gradebooks.find((name) => name === values.gradebook);
   if (gradebook !== values.gradebook) throw new Error(`--gradebook must be one of: ${gradebooks.join(', ')}`);
   const translationPath = `${path.replace(/\.md$/i, '')}.${language}.md`;
-  const lesson = withTranslation(lessonAt(path), translationPath);
+  const lessons = isSetFile(textOf(path)) ? setAt(path) : [withTranslation(lessonAt(path), translationPath)];
+  const lesson = lessons[0]!;
   if (gradebook && (csv === undefined || !lesson.graded))
     throw new Error('--gradebook needs --csv and a graded lesson');
   const inputs = readInputs(words, [path, translationPath, csv ?? path]);
   if (inputs.length === 0)
     throw new Error(words.length === 0 ? 'no hand-ins given' : `no hand-ins in ${words.join(', ')}`);
   return {
-    lesson,
+    lessons,
     inputs,
     csv,
     gradebook,
@@ -97,17 +109,13 @@ function showProgress(done: number, total: number): void {
   else if (done % 10 === 0 || done === total) console.error(text);
 }
 
-async function rowsOf({ lesson, inputs, limitMs, language }: Job, context: CommandContext): Promise<Row[]> {
+async function rowsOf({ lessons, inputs, limitMs, language }: Job, context: CommandContext): Promise<Row[]> {
   const handIns = inputs.flatMap(({ read }) => (read.ok ? read.value : []));
   showProgress(0, handIns.length);
   const onProgress = (done: number): void => showProgress(done, handIns.length);
-  const outcomes = await gradeAll(lesson, handIns, { ...context, limitMs, onProgress });
+  const outcomes = await gradeAll(lessons, handIns, { ...context, limitMs, onProgress });
   return inputs
-    .map(({ source, read }): Row =>
-      read.ok
-        ? { name: read.value.name, studentId: read.value.studentId, source, ...outcomes.shift() }
-        : { name: read.name ?? '', source, problem: read.problem },
-    )
+    .map(({ source, read }): Row => ({ ...rowOf(read, source), ...(read.ok && outcomes.shift()) }))
     .sort((a, b) => Number(a.name === '') - Number(b.name === '') || a.name.localeCompare(b.name, language));
 }
 
@@ -123,15 +131,16 @@ export const command: Command = async (argv, context) => {
     console.error(`kubeglass: ${cleanName((error as Error).message)}\n${USAGE}`);
     return 2;
   }
-  const { lesson, language, csv, gradebook } = job;
+  const { lessons, language, csv, gradebook } = job;
   const rows = await rowsOf(job, context);
   const failed = rows.filter(({ grade }) => !grade || isUnconfirmed(grade)).length;
-  console.log(`${tableOf(lesson, rows, language).join('\n')}\n\n${rows.length - failed} graded, ${failed} not graded`);
+  const table = lessons.length > 1 ? setTableOf(lessons, rows, language) : tableOf(lessons[0]!, rows, language);
+  const unit = lessons.length > 1 ? 'Lessons handed in: ' : '';
+  console.log(`${table.join('\n')}\n\n${unit}${rows.length - failed} graded, ${failed} not graded`);
   if (rows.some(({ problem }) => problem?.reason === 'timeout'))
     console.log('To allow more time, use --timeout SECONDS.');
   try {
-    if (csv !== undefined)
-      writeFileSync(csv, gradebook ? gradebookCsv(lesson, rows, gradebook) : csvOf(lesson, rows, language));
+    if (csv !== undefined) writeFileSync(csv, gradesCsv(lessons, rows, language, gradebook));
   } catch (error) {
     console.error(
       `kubeglass: can't write ${csv}; close it if it is open in a spreadsheet (${(error as Error).message})`,

@@ -36,7 +36,7 @@ function readFile(path: string): ReadHandIn[] {
 export function readInputs(words: readonly string[], except: readonly string[]): Input[] {
   const seen = new Set(except.map((path) => resolve(path)));
   const numbered = (source: string, reads: readonly ReadHandIn[]): Input[] =>
-    reads.map((read, index) => ({ source: reads.length > 1 ? `${source}, link ${index + 1}` : source, read }));
+    reads.map((read) => ({ source: read.link ? `${source}, link ${read.link}` : source, read }));
   return words.flatMap((word, index) => {
     if (word.includes(HAND_IN_PREFIX)) return numbered(`argument ${index + 2}`, readHandIns(word));
     const stats = statSync(word, { throwIfNoEntry: false });

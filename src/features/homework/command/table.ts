@@ -1,51 +1,70 @@
 import { feedbackOf } from '../logic/feedback.ts';
-import { remarksOf, totalIn } from '../logic/report.ts';
-import { isUnconfirmed, type Row, type Score } from '../logic/result.ts';
+import { dateText, remarksOf, totalIn } from '../logic/report.ts';
+import { type Grade, isUnconfirmed, type Row, type Score } from '../logic/result.ts';
+import { type SetScore, studentsOf } from '../logic/set-report.ts';
 import { cleanName, type Lesson, type LessonLanguage } from '../../lesson/logic/index.ts';
 
-const HEADINGS = ['NAME', 'STEPS', 'TASKS', 'ANSWERS', 'HINTS', 'SOLUTIONS', 'MINUTES', 'SOURCE'];
+const LAST_HEADINGS = ['HINTS', 'SOLUTIONS', 'MINUTES', 'DATE', 'SOURCE'];
+const UNKNOWN = '(unknown)';
 /** Characters that take two cells of a terminal. */
 const WIDE = /[\p{Script=Hangul}\p{Script=Han}\u3000-\u30ff\uff01-\uff60\p{Emoji_Presentation}]/gu;
 
 const widthOf = (text: string): number => text.replace(WIDE, '--').replace(/\p{M}/gu, '').length;
 
-const scoreText = ({ passed, total }: Score): string => (total === 0 ? '-' : `${passed}/${total}`);
+const scoreText = (score: Score | undefined): string => (score?.total ? `${score.passed}/${score.total}` : '-');
 
-function cellsOf({ name, source, grade }: Row): string[] {
-  const results = grade
-    ? [
-        ...[grade.steps, grade.tasks, grade.answers].map((score) => (isUnconfirmed(grade) ? '?' : scoreText(score))),
-        grade.hints,
-        grade.solutions,
-        Math.round(grade.seconds / 60),
-      ]
-    : HEADINGS.slice(2).map(() => '-');
-  return [name || '(unknown)', ...results, source].map((cell) => cleanName(String(cell)));
-}
+const effortCells = (effort: Grade | SetScore | undefined): (string | number)[] =>
+  effort ? [effort.hints, effort.solutions, Math.round(effort.seconds / 60)] : ['-', '-', '-'];
 
-function gradedCells(lesson: Lesson, row: Row): string[] {
+function cellsOf(lesson: Lesson, row: Row): (string | number)[] {
+  const { name, studentId = '-', source, grade, date } = row;
+  const [tasks, answers, steps] = [grade?.tasks, grade?.answers, grade?.steps].map((score) =>
+    grade && isUnconfirmed(grade) ? '?' : scoreText(score),
+  );
   const total = totalIn(lesson, row);
-  return [row.studentId ?? '-', total ? `${total.points}/${total.possible}` : '-'];
+  const points = total ? `${total.points}/${total.possible}` : '-';
+  const scores = lesson.graded ? [studentId, points, tasks!, answers!] : [tasks!, answers!, steps!];
+  return [name || UNKNOWN, ...scores, ...effortCells(grade), date ? dateText(date) : '-', source];
 }
 
-/** The lines of the table, with each row's notes and failed tests indented below it. They contain no control characters. */
-export function tableOf(lesson: Lesson, rows: readonly Row[], language: LessonLanguage): string[] {
-  const remarks = [[], ...remarksOf(lesson, rows, language)];
-  const feedback = [[], ...rows.map((row) => feedbackOf(lesson, row, language))];
-  // In a graded lesson, the ID and the points replace the steps.
-  const table = lesson.graded
-    ? [
-        HEADINGS.toSpliced(1, 1, 'ID', 'POINTS'),
-        ...rows.map((row) => cellsOf(row).toSpliced(1, 1, ...gradedCells(lesson, row))),
-      ]
-    : [HEADINGS, ...rows.map(cellsOf)];
-  const widths = table[0]!.map((_, column) => Math.max(...table.map((cells) => widthOf(cells[column]!))));
+/** Aligns the columns, and indents each row's notes below it. The cells lose their control characters. */
+function linesOf(headings: readonly string[], rows: readonly (string | number)[][], notes: string[][]): string[] {
+  const table = [headings, ...rows].map((cells) => cells.map((cell) => cleanName(String(cell))));
+  const widths = headings.map((_, column) => Math.max(...table.map((cells) => widthOf(cells[column]!))));
   return table.flatMap((cells, index) => [
     cells
       .map((cell, column) => cell + ' '.repeat(widths[column]! - widthOf(cell)))
       .join('  ')
       .trimEnd(),
-    ...remarks[index]!.map((remark) => `  ! ${remark}`),
-    ...feedback[index]!.map((sentence) => `  - ${sentence}`),
+    ...(notes[index - 1] ?? []).map((note) => `  ${note}`),
   ]);
+}
+
+/** The lines of one lesson's table, with each row's notes and failed tests. */
+export function tableOf(lesson: Lesson, rows: readonly Row[], language: LessonLanguage): string[] {
+  const scores = lesson.graded ? ['ID', 'POINTS', 'TASKS', 'ANSWERS'] : ['TASKS', 'ANSWERS', 'STEPS'];
+  const notes = remarksOf(lesson, rows, language).map((remarks, index) => [
+    ...remarks.map((remark) => `! ${remark}`),
+    ...feedbackOf(lesson, rows[index]!, language).map((sentence) => `- ${sentence}`),
+  ]);
+  return linesOf(
+    ['NAME', ...scores, ...LAST_HEADINGS],
+    rows.map((row) => cellsOf(lesson, row)),
+    notes,
+  );
+}
+
+/** The lines of a set's table, with one row for each student, after the lessons' numbers. */
+export function setTableOf(lessons: readonly Lesson[], rows: readonly Row[], language: LessonLanguage): string[] {
+  const students = studentsOf(lessons, rows, language);
+  const cells = students.map(({ name, score, date, sources }) => [
+    name || UNKNOWN,
+    ...[score?.tasks, score?.answers, score?.lessons].map(scoreText),
+    ...effortCells(score),
+    date ? dateText(date) : '-',
+    sources.join(', '),
+  ]);
+  const notes = students.map(({ remarks }) => remarks.map((remark) => `! ${remark}`));
+  const titles = lessons.map(({ text }, at) => `Lesson ${at + 1}: ${cleanName(text.title)}`);
+  return [...titles, '', ...linesOf(['NAME', 'TASKS', 'ANSWERS', 'LESSONS', ...LAST_HEADINGS], cells, notes)];
 }

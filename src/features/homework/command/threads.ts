@@ -2,7 +2,7 @@ import type { CommandContext } from '../../../hosts/node/command.ts';
 import { MAX_THREADS } from '../../../hosts/node/thread.ts';
 import { JobRunner } from '../../../session/jobs/runner.ts';
 import type { Lesson } from '../../lesson/logic/index.ts';
-import { type GradeRequest, type GradeVerdict, verdictOf } from '../logic/grade-request.ts';
+import { type GradeRequest, gradeRequests, type GradeVerdict, verdictOf } from '../logic/grade-request.ts';
 import type { HandIn } from '../logic/hand-in.ts';
 
 const HEAP_MIB = 1_024;
@@ -38,7 +38,7 @@ interface GradingOptions extends CommandContext {
 
 /** Grades hand-ins in threads, and returns the verdicts in the same order. */
 export async function gradeAll(
-  original: Lesson,
+  originals: readonly Lesson[],
   handIns: readonly HandIn[],
   { openThread, limitMs, onProgress }: GradingOptions,
 ): Promise<GradeVerdict[]> {
@@ -47,10 +47,10 @@ export async function gradeAll(
     maxWorkers: MAX_THREADS,
     limit: (onExceeded) => limitCpuTime(limitMs, onExceeded),
   });
-  const lesson = JSON.stringify(original);
+  const requestFor = gradeRequests(originals);
   let done = 0;
   const grade = async (handIn: HandIn): Promise<GradeVerdict> => {
-    const outcome = await runner.run({ lesson, handIn });
+    const outcome = await runner.run(requestFor(handIn));
     onProgress(++done);
     return verdictOf(outcome);
   };

@@ -10,6 +10,12 @@ export interface GradeRequest {
   readonly handIn: HandIn;
 }
 
+/** Pairs a hand-in with its original. One for none of them gets the first, so that its result says so. */
+export function gradeRequests(originals: readonly Lesson[]): (handIn: HandIn) => GradeRequest {
+  const byId = new Map(originals.map((lesson) => [lesson.id, JSON.stringify(lesson)]));
+  return (handIn) => ({ lesson: byId.get(handIn.lesson) ?? byId.get(originals[0]!.id)!, handIn });
+}
+
 /** By what factor a hand-in may take longer than usual. Each graded task has a cluster of its own to replay. */
 export const effortOf = (lesson: Lesson): number => Math.max(1, Math.ceil(tasksOf(lesson).length / 4));
 

@@ -1,11 +1,12 @@
-import { isScored, isTask, type Lesson, SETUP_TERMINAL, type Step } from '../../lesson/logic/index.ts';
+import { entryOf, type Lesson, SETUP_TERMINAL } from '../../lesson/logic/index.ts';
 import { gradeTasks } from './grade-tasks.ts';
 import { type HandIn, isFromOtherVersion, lessonOf, versionNote } from './hand-in.ts';
 import { firstViolation, ownCommands, passedSteps, type Violation } from './means.ts';
-import type { Grade, HandInProblem, Note, Row, Score } from './result.ts';
+import type { Grade, HandInProblem, Note, Row } from './result.ts';
 import { firstChangedExit } from '../../../protocol/sessions/differences.ts';
 import type { LoggedCommand } from '../../../protocol/index.ts';
 import { Replay } from './replay.ts';
+import { scoreOf } from './score.ts';
 
 /**
  * Grades a hand-in by replaying it in the original lesson's cluster. Every lazy module of the simulation must be
@@ -31,9 +32,6 @@ function mismatchOf({ id, revision, session, graded }: Lesson, handIn: HandIn): 
 }
 
 const isSetup = ({ command }: LoggedCommand): boolean => 'terminal' in command && command.terminal === SETUP_TERMINAL;
-
-const countOf = (counts: HandIn['hints'], { id }: Step): number | undefined =>
-  Object.hasOwn(counts, id) ? counts[id] : undefined;
 
 type Replayed = Omit<Grade, 'hints' | 'solutions' | 'seconds'>;
 
@@ -88,17 +86,8 @@ function replayed(lesson: Lesson, handIn: HandIn, isPatient: boolean): Replayed 
   const own = new Set(
     ownCommands(lesson, visits, [...log, ...handIn.commands.slice(replay.log.length)]).map(({ command }) => command),
   );
-  const score = (counts: (step: Step) => boolean, passes: (step: Step, at: number) => boolean): Score => ({
-    passed: lesson.steps.filter((step, at) => counts(step) && passes(step, at)).length,
-    total: lesson.steps.filter(counts).length,
-  });
   return {
-    steps: { passed, total: lesson.steps.length - 1 },
-    tasks: score(isTask, (_, at) => at < passed),
-    answers: score(
-      (step) => isScored(step) && step.choices!.some(({ correct }) => correct),
-      (step, at) => at <= passed && step.choices![countOf(handIn.answers, step) ?? -1]?.correct === true,
-    ),
+    ...scoreOf(lesson, passed, handIn.answers),
     notes: notes.filter((note) => !!note),
     commands: handIn.commands.filter((one) => own.has(one.command) && !isSetup(one)),
   };
@@ -106,7 +95,7 @@ function replayed(lesson: Lesson, handIn: HandIn, isPatient: boolean): Replayed 
 
 /** What a replay can't confirm. */
 function reported({ steps }: Lesson, { hints, seconds }: HandIn): Pick<Grade, 'hints' | 'solutions' | 'seconds'> {
-  const opened = steps.map((step) => ({ count: countOf(hints, step) ?? 0, most: step.hints?.length ?? 0 }));
+  const opened = steps.map((step) => ({ count: entryOf(hints, step.id) ?? 0, most: step.hints?.length ?? 0 }));
   return {
     hints: opened.reduce((sum, { count, most }) => sum + Math.min(count, most), 0),
     solutions: opened.filter(({ count, most }) => count > most).length,

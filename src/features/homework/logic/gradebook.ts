@@ -1,6 +1,7 @@
-import { type Lesson, totalOf } from '../../lesson/logic/index.ts';
-import { type Cell, csvText, totalIn } from './report.ts';
+import { type Lesson, type LessonLanguage, totalOf } from '../../lesson/logic/index.ts';
+import { type Cell, csvOf, csvText, totalIn } from './report.ts';
 import type { Row } from './result.ts';
+import { setCsvOf } from './set-report.ts';
 
 interface Mark {
   readonly name: string;
@@ -42,4 +43,15 @@ export function gradebookCsv(original: Lesson, rows: readonly Row[], gradebook: 
   });
   const single = marks.filter((mark) => !marks.some((other) => other !== mark && other.id === mark.id));
   return csvText(layouts[gradebook](original.text.title, totalOf(original, () => 0).possible, single));
+}
+
+/** The CSV file of a set, of a lesson, or with `gradebook` of a graded lesson's points. */
+export function gradesCsv(
+  lessons: readonly Lesson[],
+  rows: readonly Row[],
+  language: LessonLanguage,
+  gradebook: Gradebook | undefined,
+): string {
+  if (lessons.length > 1) return setCsvOf(lessons, rows, language);
+  return gradebook ? gradebookCsv(lessons[0]!, rows, gradebook) : csvOf(lessons[0]!, rows, language);
 }

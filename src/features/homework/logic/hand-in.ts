@@ -6,7 +6,8 @@ import { CURRENT_REVISION, LAST_UNRECORDED_REVISION } from '../../../protocol/se
 import { instant, list, meets, take, text, whole, type Taken } from '../../../protocol/validation/schema.ts';
 import { commandLog, revision as simulationRevision } from '../../../protocol/teaching/slide-file.ts';
 import { cleanName, type Lesson, lessonFor, MAX_NAME_LENGTH, type Visit } from '../../lesson/logic/index.ts';
-import type { HandInProblem, Note } from './result.ts';
+import { MAX_LESSONS, MAX_TITLE_LENGTH } from './homework-file.ts';
+import type { HandInProblem, Note, Row } from './result.ts';
 import { studentIdProblem } from './student-id.ts';
 
 // docs/FORMATS.md describes each field.
@@ -29,6 +30,7 @@ const stepRecord = z.object({
 export type StepRecord = Taken<typeof stepRecord>;
 
 const countByStep = z.record(text(), whole(0, 1_000));
+const reportedDate = z.optional(z.iso.datetime());
 
 const handIn = z.object({
   kubeglass: z.literal('hand-in'),
@@ -41,6 +43,7 @@ const handIn = z.object({
   engine: text(40),
   build: z.optional(text(40)),
   simulationRevision: z._default(simulationRevision, LAST_UNRECORDED_REVISION),
+  date: reportedDate,
   seconds: whole(0, 1_000_000_000),
   answers: countByStep,
   hints: countByStep,
@@ -52,6 +55,18 @@ const handIn = z.object({
 });
 /** What a student hands in. None of it is trusted: only a replay from the original lesson decides what passes. */
 export type HandIn = Taken<typeof handIn>;
+
+const handInSet = z.object({
+  kubeglass: z.literal('hand-in-set'),
+  version: z.literal(VERSION),
+  title: text(MAX_TITLE_LENGTH),
+  lessons: list(text(), MAX_LESSONS),
+  date: reportedDate,
+  // Each is read by itself, so that a damaged one fails alone.
+  handIns: list(z.unknown(), MAX_LESSONS).check(z.minLength(1)),
+});
+/** The hand-ins for a set of lessons. `lessons` has the reference of every lesson in the set, also of unstarted ones. */
+export type HandInSet = Taken<typeof handInSet>;
 
 /** What the page knows about a student's work. */
 export interface Work {
@@ -127,51 +142,75 @@ export function replayOf(original: Lesson, value: HandIn): SessionFile {
 }
 
 /** The content of a hand-in's file. */
-export const handInText = (value: HandIn): string => `${JSON.stringify(value)}\n`;
+export const handInText = (value: HandIn | HandInSet): string => `${JSON.stringify(value)}\n`;
 
 /** The URL fragment of a hand-in's link. */
-export const handInLink = (value: HandIn): string => HAND_IN_PREFIX + packText(JSON.stringify(value));
-
-/** A hand-in, or why there is none. `name` is the student's, if that much could be read. */
-export type ReadHandIn =
-  | { readonly ok: true; readonly value: HandIn }
-  | { readonly ok: false; readonly problem: HandInProblem; readonly name?: string | undefined };
-
-const failure = (reason: HandInProblem['reason']): ReadHandIn => ({ ok: false, problem: { reason } });
+export const handInLink = (value: HandIn | HandInSet): string => HAND_IN_PREFIX + packText(JSON.stringify(value));
 
 /**
- * Reads the hand-ins in a text: a hand-in's file, or any text that contains links. Returns at least one result, and
- * never throws.
+ * A hand-in, or why there is none. `name` is the student's, if that much could be read. `link` counts from 1 in a text
+ * with several links, and `set` is the set that it came in.
+ */
+export type ReadHandIn = { readonly link?: number } & (
+  | { readonly ok: true; readonly value: HandIn; readonly set?: Pick<HandInSet, 'title' | 'lessons'> }
+  | { readonly ok: false; readonly problem: HandInProblem; readonly name?: string | undefined }
+);
+
+const failure = (reason: HandInProblem['reason']): ReadHandIn[] => [{ ok: false, problem: { reason } }];
+
+/**
+ * Reads the hand-ins in a text: the file of a hand-in or a set, or any text that contains links. Returns at least one
+ * result, and never throws.
  */
 export function readHandIns(source: string): ReadHandIn[] {
-  if (source.length > MAX_HAND_IN_BYTES) return [failure('tooLarge')];
+  if (source.length > MAX_HAND_IN_BYTES) return failure('tooLarge');
   const content = source.trim();
   const codes = [...content.matchAll(/(?:#|%23)handin(?:=|%3D)([\w-]*)/gi)].map(([, code]) => code!);
   const file = content.startsWith('{') ? readJson(content) : failure('notHandIn');
-  if (file.ok || codes.length === 0) return [file];
+  if (file.some(({ ok }) => ok) || codes.length === 0) return file;
   // Each link gets an equal share of the limit, so that many small decompression bombs can't exhaust the memory.
   const distinct = [...new Set(codes)];
-  if (distinct.length > MAX_LINKS) return [failure('tooLarge')];
-  return distinct.map((code) => readCode(code, Math.min(MAX_HAND_IN_BYTES, MAX_LINKED_BYTES / distinct.length)));
+  if (distinct.length > MAX_LINKS) return failure('tooLarge');
+  return distinct.flatMap((code, index) => {
+    const json = unpackText(code, Math.min(MAX_HAND_IN_BYTES, MAX_LINKED_BYTES / distinct.length));
+    const reads = json === undefined ? failure('damaged') : readJson(json);
+    return distinct.length > 1 ? reads.map((read) => ({ ...read, link: index + 1 })) : reads;
+  });
 }
 
-function readCode(code: string, maxBytes: number): ReadHandIn {
-  const json = unpackText(code, maxBytes);
-  return json === undefined ? failure('damaged') : readJson(json);
-}
-
-function readJson(json: string): ReadHandIn {
-  let data: Readonly<Record<string, unknown>> | null;
+function readJson(json: string): ReadHandIn[] {
+  let data: unknown;
   try {
-    data = JSON.parse(json) as typeof data;
+    data = JSON.parse(json);
   } catch {
     return failure('damaged');
   }
-  if (data?.['kubeglass'] !== 'hand-in') return failure('notHandIn');
-  const name = typeof data['name'] === 'string' ? cleanName(data['name'].slice(0, MAX_NAME_LENGTH)) : undefined;
-  if (typeof data['version'] === 'number' && data['version'] > VERSION)
-    return { ok: false, problem: { reason: 'newer' }, name };
-  const checked = take(handIn, data, '');
+  const set = readAs(handInSet, 'hand-in-set', data);
+  if (!set.ok) return [set.problem.reason === 'notHandIn' ? readAs(handIn, 'hand-in', data) : set];
+  const { title, lessons, date, handIns } = set.value;
+  return handIns.map((one) => {
+    const read = readAs(handIn, 'hand-in', one);
+    return read.ok ? { ok: true, value: { date, ...read.value }, set: { title, lessons } } : read;
+  });
+}
+
+function readAs<Schema extends z.ZodMiniType>(
+  schema: Schema,
+  kind: string,
+  data: unknown,
+): { readonly ok: true; readonly value: Taken<Schema> } | Extract<ReadHandIn, { ok: false }> {
+  const { kubeglass, version, name: written } = (data ?? {}) as Readonly<Record<string, unknown>>;
+  if (kubeglass !== kind) return { ok: false, problem: { reason: 'notHandIn' } };
+  const name = typeof written === 'string' ? cleanName(written.slice(0, MAX_NAME_LENGTH)) : undefined;
+  if (typeof version === 'number' && version > VERSION) return { ok: false, problem: { reason: 'newer' }, name };
+  const checked = take(schema, data, '');
   if (checked.ok) return { ok: true, value: checked.value };
   return { ok: false, problem: { reason: 'invalid', detail: cleanName(checked.refusal.field.slice(0, 100)) }, name };
+}
+
+/** The row of a hand-in before it's graded. */
+export function rowOf(read: ReadHandIn, source: string): Row {
+  if (!read.ok) return { name: read.name ?? '', source, problem: read.problem };
+  const { name, studentId, lesson, date } = read.value;
+  return { name, studentId, source, lesson, date };
 }

@@ -20,7 +20,16 @@ interface ReportTexts {
   readonly changedExit: (exit: ChangedExit) => string;
   readonly identical: (names: string) => string;
   readonly sameName: string;
+  /** Follows `sameName`. Without dates, the order comes from the time spent. */
+  readonly order: (isLatest: boolean, isDated: boolean) => string;
   readonly sameId: string;
+  readonly set: {
+    readonly columns: readonly string[];
+    readonly lessonColumns: (lesson: string, tasks: number, questions: number) => readonly string[];
+    readonly about: (lessons: readonly number[], sentence: string) => string;
+    readonly missing: string;
+    readonly several: (count: number) => string;
+  };
 }
 
 const en: ReportTexts = {
@@ -85,7 +94,33 @@ const en: ReportTexts = {
     `The first command that ended differently is “${line}”. Its exit code was ${saved}${replayed === undefined ? ", but now it doesn't end" : ` and is now ${replayed}`}.`,
   identical: (names) => `Same commands as ${names}.`,
   sameName: 'Another hand-in has the same name.',
+  order: (isLatest, isDated) =>
+    `${isDated ? 'This' : 'Judging by the time spent, this'} is ${isLatest ? 'the latest' : 'an earlier one'}.`,
   sameId: 'Another hand-in has the same student ID, so gradebook files leave out both.',
+  set: {
+    columns: [
+      'Name',
+      'Tasks solved',
+      'Tasks',
+      'Questions right',
+      'Questions',
+      'Lessons completed',
+      'Lessons',
+      'Hints opened',
+      'Solutions opened',
+      'Minutes',
+      'Reported date',
+      'Notes',
+      'Source',
+    ],
+    lessonColumns: (lesson, tasks, questions) => [
+      `${lesson}: tasks solved (${tasks})`,
+      `${lesson}: questions right (${questions})`,
+    ],
+    about: (lessons, sentence) => `${lessons.length === 1 ? 'Lesson' : 'Lessons'} ${lessons.join(', ')}: ${sentence}`,
+    missing: 'No work.',
+    several: (count) => `${count} hand-ins have this name. The latest one for each lesson counts.`,
+  },
 };
 
 const ko: ReportTexts = {
@@ -149,7 +184,33 @@ const ko: ReportTexts = {
     `결과가 달라진 첫 명령은 “${line}”입니다. 종료 코드: ${saved} → ${replayed ?? '끝나지 않음'}.`,
   identical: (names) => `명령 기록이 같은 학생: ${names}.`,
   sameName: '이름이 같은 제출물이 더 있습니다.',
+  order: (isLatest, isDated) =>
+    `${isDated ? '' : '걸린 시간으로 보면 '}이것이 ${isLatest ? '가장 최근' : '이전'} 제출물입니다.`,
   sameId: '학번이 같은 제출물이 더 있어 성적부 파일에서는 모두 제외됩니다.',
+  set: {
+    columns: [
+      '이름',
+      '해결한 실습',
+      '전체 실습',
+      '맞힌 질문',
+      '전체 질문',
+      '완료한 레슨',
+      '전체 레슨',
+      '열어 본 힌트',
+      '열어 본 풀이',
+      '시간(분)',
+      '기록된 제출 시각',
+      '비고',
+      '출처',
+    ],
+    lessonColumns: (lesson, tasks, questions) => [
+      `${lesson}: 해결한 실습(${tasks})`,
+      `${lesson}: 맞힌 질문(${questions})`,
+    ],
+    about: (lessons, sentence) => `레슨 ${lessons.join(', ')}: ${sentence}`,
+    missing: '작업 내용이 없습니다.',
+    several: (count) => `이 이름의 제출물이 ${count}개입니다. 레슨마다 가장 최근 것을 반영합니다.`,
+  },
 };
 
 export const reportTexts: Readonly<Record<LessonLanguage, ReportTexts>> = { en, ko };

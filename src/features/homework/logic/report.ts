@@ -10,17 +10,44 @@ export function noteText({ reason, step = 0, detail = '', changedExit }: Note, l
   return changedExit ? `${text} ${texts.changedExit(changedExit)}` : text;
 }
 
+/** A reported date in this computer's time zone, as `2027-01-31 14:05`, which spreadsheets read as a date. */
+export function dateText(date: string): string {
+  const time = new Date(date);
+  return new Date(time.getTime() - time.getTimezoneOffset() * 60_000).toISOString().slice(0, 16).replace('T', ' ');
+}
+
+/**
+ * The latest of one student's hand-ins for a lesson. Those from before version 0.7 have no date, but the time spent
+ * only ever grows.
+ */
+export function latestOf<R extends Row>(rows: readonly R[]): R | undefined {
+  const isDated = rows.every(({ date }) => date);
+  const age = ({ date, grade }: Row): number => (isDated ? Date.parse(date!) : (grade?.seconds ?? -1));
+  return rows.toSorted((a, b) => age(a) - age(b)).at(-1);
+}
+
+/** Says which of the hand-ins with this row's name is the latest, if there are several. */
+function orderRemarks(row: Row, rows: readonly Row[], language: LessonLanguage): string[] {
+  const { sameName, order } = reportTexts[language];
+  const namesakes = rows.filter(({ name }) => name.toLowerCase() === row.name.toLowerCase());
+  if (row.name === '' || namesakes.length < 2) return [];
+  const own = namesakes.filter(({ grade, studentId }) => grade && studentId === row.studentId);
+  const isDated = own.every(({ date }) => date);
+  const isKnown = new Set(own.map(({ date, grade }) => (isDated ? date : grade!.seconds))).size > 1;
+  return [isKnown && row.grade ? `${sameName} ${order(latestOf(own) === row, isDated)}` : sameName];
+}
+
 /** For each row, the sentences that tell the teacher why it wasn't graded or what to look at. Steps count from 1. */
 export function remarksOf(original: Lesson, rows: readonly Row[], language: LessonLanguage): string[][] {
   const texts = reportTexts[language];
   const copies = findCopies(original, rows);
-  return rows.map(({ name, studentId, grade, problem }, index) => {
+  return rows.map(({ studentId, grade, problem }, index) => {
     const others = [...new Set(copies[index]!.map((other) => rows[other]!.name))];
     return [
       ...(problem ? [texts.problems[problem.reason](problem.detail ?? '')] : []),
       ...(grade?.notes ?? []).map((note) => noteText(note, language)),
       ...(others.length > 0 ? [texts.identical(others.join(', '))] : []),
-      ...(name !== '' && rows.some((row, other) => other !== index && row.name === name) ? [texts.sameName] : []),
+      ...orderRemarks(rows[index]!, rows, language),
       ...(studentId && grade && rows.some((row, other) => other !== index && row.grade && row.studentId === studentId)
         ? [texts.sameId]
         : []),

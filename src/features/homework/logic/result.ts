@@ -109,6 +109,10 @@ export interface Row {
   readonly studentId?: string | undefined;
   /** Where the hand-in came from, such as a file's name. */
   readonly source: string;
+  /** The ID of the lesson that it says it's for. */
+  readonly lesson?: string | undefined;
+  /** When the student's browser says that it was made, in ISO 8601 and UTC. */
+  readonly date?: string | undefined;
   readonly grade?: Grade | undefined;
   readonly problem?: HandInProblem | undefined;
 }

@@ -3,31 +3,35 @@ import { useLanguage, useTexts } from '../../../app/i18n/index.ts';
 import { navigate } from '../../../app/state/index.ts';
 import { Button } from '../../../app/ui/index.ts';
 import { inFile, isError, Problems, replaceDrafts, reviewFiles, usePlay } from '../../lesson/page/editor/index.ts';
-import type { Original } from './original.ts';
+import type { Original } from './assigned.ts';
 
 /** Each student's name gives other generated names, so the lesson is played as someone's homework. */
 const STUDENT = 'Student';
 
 interface CheckedProps {
   readonly original: Original;
-  /** A built-in text is known to work. Undefined while that is being looked up. */
-  readonly isBuiltIn: boolean | undefined;
+  /** Whether to say which lesson the problems are in. */
+  readonly isInSet: boolean;
   readonly children: ReactNode;
 }
 
 /** Shows its children once the lesson has been played to its end, and otherwise says why it can't be handed out. */
-export function Checked({ original, isBuiltIn, children }: CheckedProps) {
+export function Checked({ original, isInSet, children }: CheckedProps) {
   const { t } = useTexts('homework');
   const language = useLanguage();
   const { files, lesson } = original;
   const reviewed = useMemo(() => reviewFiles(files, { lesson, problems: [] }, language), [files, lesson, language]);
-  const play = usePlay(isBuiltIn === false && !reviewed.some(isError) ? files.source : undefined, { student: STUDENT });
+  const play = usePlay(reviewed.some(isError) ? undefined : files.source, { student: STUDENT });
   const [forced, setForced] = useState<Original>();
   const findings = [...reviewed, ...inFile('source', play.state === 'played' ? play.findings : [])];
   const errors = findings.filter(isError);
-  const problems = <Problems findings={findings} play={play} steps={lesson.steps.length} />;
-  if (isBuiltIn === undefined) return null;
-  if (isBuiltIn || forced === original) return children;
+  const problems = (
+    <>
+      {isInSet && <b>{lesson.text.title}</b>}
+      <Problems findings={findings} play={play} steps={lesson.steps.length} />
+    </>
+  );
+  if (forced === original) return children;
   if (errors.length === 0 && play.state === 'playing') return problems;
   if (errors.length === 0 && play.state === 'played')
     return (

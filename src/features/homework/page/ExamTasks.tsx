@@ -2,7 +2,7 @@ import { useLanguage, useTexts } from '../../../app/i18n/index.ts';
 import { plainText, tasksOf } from '../../lesson/logic/index.ts';
 import { textIn } from '../../lesson/page/index.ts';
 import { taskIdOf } from '../logic/exam-homework.ts';
-import type { Original } from './original.ts';
+import type { Original } from './assigned.ts';
 
 interface ExamTasksProps {
   readonly exam: Original;

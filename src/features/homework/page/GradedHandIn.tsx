@@ -30,7 +30,7 @@ export function GradedHandIn({ run }: { readonly run: AttemptController }) {
         <p>
           <b>{t('handIn.started', { name, studentId, started, total: tasks.length })}</b>
         </p>
-        <Send handIn={handIn} />
+        <Send handIn={handIn} title={lesson.text.title} name={name} />
         {!isOver && (
           <div className="homework__row">
             <Button onClick={resume}>{tGraded('keepWorking')}</Button>

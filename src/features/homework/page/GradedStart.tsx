@@ -3,16 +3,17 @@ import { useLanguage, useTexts } from '../../../app/i18n/index.ts';
 import { canSaveWork } from '../../../app/state/storage/stored-work.ts';
 import { Button } from '../../../app/ui/index.ts';
 import { cleanName, MAX_NAME_LENGTH } from '../../lesson/logic/index.ts';
-import { type LoadedLesson, textIn } from '../../lesson/page/index.ts';
-import type { LessonFiles } from '../../lesson/page/editor/index.ts';
+import { textIn } from '../../lesson/page/index.ts';
 import { attemptsStartingWith, openAttempt, type Student } from '../../lesson/page/graded/index.ts';
 import { MAX_ID_LENGTH, studentIdProblem } from '../logic/student-id.ts';
+import type { Assigned } from './assigned.ts';
 import { Frame } from './Frame.tsx';
 import { homeworkKey } from './kept-homework.ts';
 import { offerAgain } from './Start.tsx';
 
 /** What the link of graded homework opens: it asks for the student's name and ID, or offers this browser's work. */
-export function GradedStart({ lesson, files }: { readonly lesson: LoadedLesson; readonly files: LessonFiles }) {
+export function GradedStart({ assigned }: { readonly assigned: Assigned }) {
+  const { lesson, files } = assigned.lessons[0]!;
   const { t } = useTexts('homework');
   const { title, summary } = textIn(lesson, useLanguage());
   const id = useId();
@@ -43,7 +44,7 @@ export function GradedStart({ lesson, files }: { readonly lesson: LoadedLesson; 
     ),
   });
   return (
-    <Frame title={t('start.titled', { title })} onClose={() => offerAgain(title, lesson, files)}>
+    <Frame title={t('start.titled', { title })} onClose={() => offerAgain(assigned)}>
       <p>{summary}</p>
       {started.map((student, index) => (
         <Button

@@ -1,24 +1,26 @@
-import { useState, type FormEvent } from 'react';
+import { useMemo, useState, type FormEvent } from 'react';
 import { useStore } from 'zustand';
 import { exportFile } from '../../../app/export/exports.ts';
-import { csvOf } from '../logic/report.ts';
 import { isUnconfirmed } from '../logic/result.ts';
-import { gradebookCsv, gradebooks } from '../logic/gradebook.ts';
+import { gradebooks, gradesCsv } from '../logic/gradebook.ts';
 import { useLanguage, useTexts } from '../../../app/i18n/index.ts';
 import { Button, Icon } from '../../../app/ui/index.ts';
 import { FileButton } from '../../../app/ui/FileButton.tsx';
+import { fileNameOf, isSet, lessonsOf, titleOf } from './assigned.ts';
 import { canRetry, isWaiting, type Entry } from './grader.ts';
 import { original } from './original.ts';
-import { OtherVersion } from './OtherVersion.tsx';
+import { OtherHomework } from './OtherHomework.tsx';
 import { grader } from './page-grader.ts';
 import { byName, Results } from './Results.tsx';
+import { SetResults } from './SetResults.tsx';
 import type { TeacherInput } from './useTeacherInput.ts';
 
 /** Takes hand-ins, and shows the progress of grading and its results. */
 export function Grading({ input }: { readonly input: TeacherInput }) {
   const { t } = useTexts('homework');
   const entries = useStore(grader.state, (state) => state.entries);
-  const lesson = useStore(original)?.lesson;
+  const chosen = useStore(original)?.lessons;
+  const lessons = useMemo(() => chosen?.map(({ lesson }) => lesson) ?? [], [chosen]);
   const [links, setLinks] = useState('');
   const [undo, setUndo] = useState<() => void>();
   const submit = (event: FormEvent): void => {
@@ -33,7 +35,7 @@ export function Grading({ input }: { readonly input: TeacherInput }) {
   return (
     <div className="homework__stack">
       <form className="homework__stack homework__drop" onSubmit={submit}>
-        <p>{t(lesson ? 'grade.drop' : 'grade.dropWithLesson')}</p>
+        <p>{t(chosen ? 'grade.drop' : 'grade.dropWithLesson')}</p>
         <div className="homework__row">
           <FileButton label={t('grade.files')} onFiles={input.addFiles} />
           <FileButton label={t('grade.folder')} folder onFiles={input.addFiles} />
@@ -47,8 +49,13 @@ export function Grading({ input }: { readonly input: TeacherInput }) {
         </div>
       </form>
       {entries.length > 0 && <Toolbar entries={entries} onClear={clear} />}
-      <OtherVersion entries={entries} />
-      {entries.length > 0 && <Results entries={entries} lesson={lesson} />}
+      <OtherHomework entries={entries} hasOriginal={!!chosen} />
+      {entries.length > 0 &&
+        (lessons.length > 1 ? (
+          <SetResults entries={entries} lessons={lessons} />
+        ) : (
+          <Results entries={entries} lesson={lessons[0]} />
+        ))}
       {entries.length === 0 && undo && (
         <div className="homework__row">
           <Button autoFocus onClick={() => (undo(), setUndo(undefined))}>
@@ -64,7 +71,8 @@ export function Grading({ input }: { readonly input: TeacherInput }) {
 function Toolbar({ entries, onClear }: { readonly entries: readonly Entry[]; readonly onClear: () => void }) {
   const { t } = useTexts('homework');
   const language = useLanguage();
-  const lesson = useStore(original)?.lesson;
+  const assigned = useStore(original);
+  const lesson = assigned?.lessons[0]!.lesson;
   const isCanceled = useStore(grader.state, (state) => state.isCanceled);
   const total = entries.length;
   const done = entries.filter((entry) => !isWaiting(entry)).length;
@@ -73,14 +81,13 @@ function Toolbar({ entries, onClear }: { readonly entries: readonly Entry[]; rea
   const [format, setFormat] = useState('');
   const download = (): void => {
     const gradebook = gradebooks.find((name) => lesson!.graded && name === format);
-    const rows = byName(entries);
-    const csv = gradebook ? gradebookCsv(lesson!, rows, gradebook) : csvOf(lesson!, rows, language);
-    void exportFile(`${lesson!.id}-${gradebook ?? 'grades'}.csv`, csv);
+    const csv = gradesCsv(lessonsOf(assigned), byName(entries), language, gradebook);
+    void exportFile(`${fileNameOf(titleOf(assigned!, language), gradebook ?? 'grades')}.csv`, csv);
   };
   return (
     <div className="homework__row">
       <p role="status">
-        <b>{t(`grade.status.${phase}`, { done, total, graded })}</b>
+        <b>{t(`grade.status.${phase === 'done' && isSet(assigned!) ? 'doneSet' : phase}`, { done, total, graded })}</b>
       </p>
       {phase === 'running' && <progress max={total} value={done} aria-label={t('grade.progress')} />}
       {phase === 'running' && <Button onClick={() => grader.cancel()}>{t('grade.cancel')}</Button>}

@@ -71,18 +71,18 @@ test("only a valid lesson that the teacher chose becomes the original, and a stu
 
   const edited = source.replace('replicas: 2', 'replicas: 1');
   drop({ 'easy.md': edited, 'notes.txt': 'Hello', '.DS_Store': 'x' });
-  await alerts("easy.md differs from the lesson above, so it wasn't used.");
+  await alerts("easy.md differs from the homework above, so it wasn't used.");
   expect(screen.getAllByRole('row').slice(1)).toEqual([
     screen.getByRole('row', { name: /notes.txt.*isn't a hand-in/ }),
   ]);
 
   const hash = lessonLink({ source: edited, translation: '' }, '#homework=');
-  openHomeworkLink(hash.slice(0, -20));
+  await openHomeworkLink(hash.slice(0, -20));
   expect(store.notices.getState().notices.at(-1)!.params['message']).toMatch(/incomplete or damaged/);
-  act(() => openHomeworkLink(hash));
+  await act(() => openHomeworkLink(hash));
   expect(pageState.getState().dialog).toBe('homework');
   fireEvent.change(await screen.findByLabelText('Your name'), { target: { value: ' \u202e ' } });
   fireEvent.click(screen.getByRole('button', { name: 'Start' }));
   await alerts('Enter your name to start.');
-  expect(original.getState()!.files.source).toBe(source);
+  expect(original.getState()!.lessons[0]!.files.source).toBe(source);
 });

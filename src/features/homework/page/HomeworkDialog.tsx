@@ -1,8 +1,8 @@
 import { useEffect, useState, type ReactNode } from 'react';
 import { useStore } from 'zustand';
 import { useTexts } from '../../../app/i18n/index.ts';
-import { Button, Tabs } from '../../../app/ui/index.ts';
-import { LessonPicker } from '../../lesson/page/picker/LessonPicker.tsx';
+import { Tabs } from '../../../app/ui/index.ts';
+import { BuiltInPicker } from './BuiltInPicker.tsx';
 import { Frame } from './Frame.tsx';
 import { GradedStart } from './GradedStart.tsx';
 import { Grading } from './Grading.tsx';
@@ -11,6 +11,7 @@ import { HandOut } from './HandOut.tsx';
 import { LessonChooser } from './LessonChooser.tsx';
 import { homeworkView } from './open.ts';
 import { original } from './original.ts';
+import { SetHandIn, SetProgress } from './SetProgress.tsx';
 import { Start } from './Start.tsx';
 import { TaskPicker } from './TaskPicker.tsx';
 import { useTeacherInput } from './useTeacherInput.ts';
@@ -19,8 +20,10 @@ import { useTeacherInput } from './useTeacherInput.ts';
 export function HomeworkDialog(): ReactNode {
   const shown = useStore(homeworkView);
   const [opener] = useState(document.activeElement);
-  if (shown.view === 'start' && shown.lesson.graded) return <GradedStart {...shown} />;
-  if (shown.view === 'start') return <Start lesson={shown.lesson} files={shown.files} />;
+  if (shown.view === 'start')
+    return shown.assigned.lessons[0]!.lesson.graded ? <GradedStart {...shown} /> : <Start {...shown} />;
+  if (shown.view === 'set') return <SetProgress {...shown} />;
+  if (shown.view === 'setHandIn') return <SetHandIn {...shown} />;
   if (shown.view === 'handIn') return <HandIn {...shown} />;
   if (shown.view === 'tasks') return <TaskPicker opener={opener} />;
   return <Teacher opener={opener} view={shown.view} />;
@@ -37,11 +40,6 @@ function Teacher({ view, opener }: { readonly view: 'handOut' | 'grade'; readonl
     const stops = [original, homeworkView].map((source) => source.subscribe(() => setPicking(false)));
     return () => stops.forEach((stop) => stop());
   }, []);
-  const chooseButton = (id: string) => (
-    <Button look="primary" onClick={() => input.chooseBuiltIn(id)}>
-      {t('lesson.use')}
-    </Button>
-  );
   const tab = view === 'handOut' ? <HandOut /> : <Grading input={input} />;
   return (
     <Frame title={t('title')} className="homework--teacher" opener={opener}>
@@ -59,7 +57,7 @@ function Teacher({ view, opener }: { readonly view: 'handOut' | 'grade'; readonl
         onChange={(id) => homeworkView.setState({ view: id as typeof view }, true)}
         label={t('title')}
       >
-        {mustPick || isPicking ? <LessonPicker actions={chooseButton} /> : tab}
+        {mustPick || isPicking ? <BuiltInPicker onChoose={input.chooseBuiltIn} /> : tab}
       </Tabs>
     </Frame>
   );

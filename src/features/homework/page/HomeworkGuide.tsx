@@ -1,4 +1,4 @@
-import { useEffect, useMemo } from 'react';
+import { useCallback, useEffect, useMemo } from 'react';
 import { useStore } from 'zustand';
 import { findHomework } from './kept-homework.ts';
 import { activePlayer, type Player } from '../../lesson/page/index.ts';
@@ -6,7 +6,10 @@ import { useTexts } from '../../../app/i18n/index.ts';
 import { store, useCurrentActivity } from '../../../app/state/index.ts';
 import { Button, Glyph } from '../../../app/ui/index.ts';
 import { lazy } from '../../../app/ui/lazy.tsx';
+import type { Violation } from '../logic/means.ts';
+import { lessonsOf } from './assigned.ts';
 import { openHomework } from './open.ts';
+import { findSet } from './set-work.ts';
 import { isLastCommand, takeBack, useViolation, violationIn, violationText } from './violation.ts';
 import { WorkRecorder } from './work.ts';
 import './bar.css';
@@ -22,42 +25,57 @@ export function HomeworkGuide() {
   return player ? <Bar key={player.lesson.key} player={player} /> : null;
 }
 
-/** Records the work while it is shown. */
-function useRecorder(player: Player): void {
-  const recorder = useMemo(() => {
+/** Records the work while it is shown. Returns its set, if it has one, and a function that opens one of its dialogs. */
+function useRecorder(player: Player, violation: Violation | undefined) {
+  const { lesson } = player;
+  const { recorder, set } = useMemo(() => {
     const homework = findHomework(player.lesson.key);
-    return homework && new WorkRecorder(player, homework);
+    return {
+      recorder: homework && new WorkRecorder(player, homework),
+      set: homework?.set ? findSet(homework.set) : undefined,
+    };
   }, [player]);
-  useEffect(() => {
-    if (!recorder) return;
-    const { lesson } = player;
-    const handIn = (): void => {
+  const show = useCallback(
+    (view: 'set' | 'setHandIn'): void => {
       store().storyPlayer.over();
       store().toPresent();
-      const work = recorder.workToHandIn();
-      if (work) openHomework({ view: 'handIn', lesson, work, violation: violationIn(lesson, work.visits) });
-    };
-    activePlayer.setState({ handIn });
+      const work = recorder?.workToHandIn();
+      if (work && set) openHomework({ view, assigned: set, name: work.name });
+      else if (work) openHomework({ view: 'handIn', lesson, work, violation: violationIn(lesson, work.visits) });
+    },
+    [lesson, recorder, set],
+  );
+  useEffect(() => recorder?.noteViolation(violation), [recorder, violation]);
+  useEffect(() => {
+    if (!recorder) return;
+    // In a set, the ending leads to the list of its lessons.
+    activePlayer.setState({ handIn: () => show('set') });
     const stop = recorder.start();
     return () => {
       stop();
       activePlayer.setState({ handIn: undefined });
       if (store().activity.state.getState().lesson !== lesson.key) recorder.offerReturn();
     };
-  }, [player, recorder]);
+  }, [lesson, recorder, show]);
+  return { set, show };
 }
 
 function Bar({ player }: { readonly player: Player }) {
   const { t } = useTexts('homework');
-  const { handIn } = useStore(activePlayer);
   const isAway = useStore(player.state, ({ at }) => at < 0);
   const violation = useViolation(player);
   const isLast = useStore(store().playback, () => violation && isLastCommand(violation));
-  useRecorder(player);
+  const { set, show } = useRecorder(player, violation);
+  const number = 1 + lessonsOf(set).findIndex(({ id }) => id === player.lesson.id);
   return (
     <div className="homework-bar">
       <span>{t('work.of', { name: player.lesson.student! })}</span>
-      <Button disabled={isAway} onClick={handIn}>
+      {set && (
+        <Button disabled={isAway} aria-haspopup="dialog" onClick={() => show('set')}>
+          {t('set.position', { number, total: set.lessons.length })}
+        </Button>
+      )}
+      <Button disabled={isAway} onClick={() => show('setHandIn')}>
         {t('handIn.title')}
       </Button>
       {violation && (

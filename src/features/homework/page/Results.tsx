@@ -1,8 +1,9 @@
-import { useEffect, useMemo, useRef, type MouseEvent } from 'react';
+import { useEffect, useMemo, useRef, type MouseEvent, type ReactNode } from 'react';
 import { SECOND_US } from '../../../protocol/time.ts';
 import { tasksOf } from '../../lesson/logic/index.ts';
-import { totalIn } from '../logic/report.ts';
+import { dateText, totalIn } from '../logic/report.ts';
 import { type Grade, isUnconfirmed, type Score } from '../logic/result.ts';
+import type { SetScore } from '../logic/set-report.ts';
 import type { LoadedLesson } from '../../lesson/page/index.ts';
 import { formatSpan, useLanguage, useTexts } from '../../../app/i18n/index.ts';
 import { Glyph } from '../../../app/ui/index.ts';
@@ -10,8 +11,11 @@ import type { Entry } from './grader.ts';
 import { remarksOf, type Remark } from './remarks.ts';
 import { lastReplayedId, openReplay } from './replay.ts';
 
-const COLUMNS = ['name', 'steps', 'answers', 'hints', 'time', 'result'] as const;
-const GRADED_COLUMNS = ['name', 'points', 'byTask', 'hints', 'time', 'result'] as const;
+/** The columns between the name and the result. */
+export type Column = 'tasks' | 'answers' | 'lessons' | 'points' | 'byTask' | 'hints' | 'time';
+
+const COLUMNS: readonly Column[] = ['tasks', 'answers', 'hints', 'time'];
+const GRADED_COLUMNS: readonly Column[] = ['points', 'byTask', 'hints', 'time'];
 const collator = new Intl.Collator(undefined, { numeric: true });
 
 /** Rows without a name come last. */
@@ -29,51 +33,92 @@ interface ResultsProps {
   readonly lesson: LoadedLesson | undefined;
 }
 
-/** The teacher's table. A name opens that student's replay. */
+/** The teacher's table for one lesson. A name opens that student's replay. */
 export function Results({ entries, lesson }: ResultsProps) {
-  const { t } = useTexts('homework');
   const language = useLanguage();
   const rows = useMemo(() => byName(entries), [entries]);
   const remarks = useMemo(() => (lesson ? remarksOf(lesson, rows, language) : []), [lesson, rows, language]);
-  const columns = lesson?.graded
-    ? GRADED_COLUMNS
-    : COLUMNS.filter((column) => column !== 'answers' || rows.some(({ grade }) => grade?.answers.total));
+  const columns = lesson?.graded ? GRADED_COLUMNS : COLUMNS;
+  return (
+    <Table columns={columns}>
+      {rows.map((entry, index) => (
+        <EntryRow key={entry.id} remarks={remarks[index]} {...{ entry, lesson, columns }}>
+          {entry.studentId && <small>{entry.studentId}</small>}
+          <Source {...entry} />
+        </EntryRow>
+      ))}
+    </Table>
+  );
+}
+
+export function Table({ columns, children }: { readonly columns: readonly Column[]; readonly children: ReactNode }) {
+  const { t } = useTexts('homework');
   return (
     <table className="homework__table" aria-label={t('table.label')}>
       <thead>
         <tr>
-          {columns.map((column) => (
+          {(['name', ...columns, 'result'] as const).map((column) => (
             <th key={column} scope="col">
               {t(`table.${column}`)}
             </th>
           ))}
         </tr>
       </thead>
-      <tbody>
-        {rows.map((entry, index) => (
-          <tr key={entry.id} onClick={openRow}>
-            <Name entry={entry} lesson={lesson} />
-            {columns.slice(1, -1).map((column) => (
-              <td
-                key={column}
-                className={column === 'byTask' ? 'homework__tasks' : 'homework__number'}
-                data-label={entry.grade && t(`table.${column}`)}
-              >
-                {entry.grade && <Value column={column} grade={entry.grade} lesson={lesson!} />}
-              </td>
-            ))}
-            <td>
-              <Remarks remarks={remarks[index] ?? [{ tone: 'done', text: t('table.waiting') }]} />
-            </td>
-          </tr>
-        ))}
-      </tbody>
+      <tbody>{children}</tbody>
     </table>
   );
 }
 
-function Name({ entry, lesson }: { readonly entry: Entry; readonly lesson: LoadedLesson | undefined }) {
+export const Source = ({ source, date }: Pick<Entry, 'source' | 'date'>) => (
+  <>
+    <small>{source}</small>
+    {date && <small>{dateText(date)}</small>}
+  </>
+);
+
+interface RowProps {
+  readonly columns: readonly Column[];
+  readonly lesson?: LoadedLesson | undefined;
+  /** Undefined while the row waits for its grade. */
+  readonly remarks: readonly Remark[] | undefined;
+  /** What a lesson's row in a set shows instead of the student's name. */
+  readonly label?: string;
+  readonly children: ReactNode;
+}
+
+/** `children` are the row's heading. */
+export function ResultRow({
+  columns,
+  score,
+  lesson,
+  remarks,
+  label,
+  children,
+}: RowProps & { readonly score: Grade | SetScore | undefined }) {
   const { t } = useTexts('homework');
+  return (
+    <tr className={label && 'homework__part'} onClick={openRow}>
+      <th scope="row">{children}</th>
+      {columns.map((column) => (
+        <td
+          key={column}
+          className={column === 'byTask' ? 'homework__tasks' : 'homework__number'}
+          data-label={score && t(`table.${column}`)}
+        >
+          {score && <Value {...{ column, score, lesson }} />}
+        </td>
+      ))}
+      <td>
+        <Remarks remarks={remarks ?? [{ tone: 'done', text: t('table.waiting') }]} />
+      </td>
+    </tr>
+  );
+}
+
+/** The row of one hand-in, which opens its replay. `children` go below the name. */
+export function EntryRow({ entry, children, ...row }: RowProps & { readonly entry: Entry }) {
+  const { t } = useTexts('homework');
+  const { lesson, label = entry.name } = row;
   const button = useRef<HTMLButtonElement>(null);
   // Coming back from a replay, continue at its row. The dialog sets the focus first.
   useEffect(() => {
@@ -82,48 +127,45 @@ function Name({ entry, lesson }: { readonly entry: Entry; readonly lesson: Loade
     return () => clearTimeout(timer);
   }, [entry.id]);
   return (
-    <th scope="row">
+    <ResultRow score={entry.grade} {...row}>
       {entry.grade && lesson ? (
         <button ref={button} className="link" title={t('table.replay')} onClick={() => openReplay(lesson, entry)}>
-          <bdi>{entry.name}</bdi>
+          <bdi>{label}</bdi>
         </button>
       ) : (
-        <bdi>{entry.name}</bdi>
+        <bdi>{label}</bdi>
       )}
-      {entry.studentId && <small>{entry.studentId}</small>}
-      <small>{entry.source}</small>
-    </th>
+      {children}
+    </ResultRow>
   );
 }
 
 interface ValueProps {
-  readonly column: (typeof COLUMNS | typeof GRADED_COLUMNS)[number];
-  readonly grade: Grade;
-  readonly lesson: LoadedLesson;
+  readonly column: Column;
+  readonly score: Grade | SetScore;
+  readonly lesson: LoadedLesson | undefined;
 }
 
-function Value({ column, grade, lesson }: ValueProps) {
+function Value({ column, score, lesson }: ValueProps) {
   const { t } = useTexts('homework');
-  const scoreOf = ({ passed, total }: Score): string => t('table.score', { passed, total });
-  if (column === 'steps' || column === 'answers')
-    return isUnconfirmed(grade) ? t('table.unconfirmed') : scoreOf(grade[column]);
-  const total = totalIn(lesson, { grade });
-  if (column === 'points')
-    return total ? scoreOf({ passed: total.points, total: total.possible }) : t('table.unconfirmed');
-  if (column === 'byTask')
+  const outOf = ({ passed, total }: Score): string => (total === 0 ? '–' : t('table.score', { passed, total }));
+  if (column === 'time') return formatSpan(score.seconds * SECOND_US);
+  if (column === 'hints')
     return (
-      total &&
-      tasksOf(lesson)
-        .map(({ step }) => grade.scores?.[step.id]?.points)
-        .join(' · ')
+      <>
+        {score.hints}
+        {score.solutions > 0 && <small>{t('table.solutions', { number: score.solutions })}</small>}
+      </>
     );
-  if (column === 'time') return formatSpan(grade.seconds * SECOND_US);
-  return (
-    <>
-      {grade.hints}
-      {grade.solutions > 0 && <small>{t('table.solutions', { number: grade.solutions })}</small>}
-    </>
-  );
+  if ('lessons' in score) return outOf(score[column as 'tasks' | 'answers' | 'lessons']);
+  if (column === 'lessons') return null;
+  if (isUnconfirmed(score)) return column !== 'byTask' && t('table.unconfirmed');
+  if (column === 'tasks' || column === 'answers') return outOf(score[column]);
+  const { points, possible } = totalIn(lesson!, { grade: score })!;
+  if (column === 'points') return outOf({ passed: points, total: possible });
+  return tasksOf(lesson!)
+    .map(({ step }) => score.scores?.[step.id]?.points)
+    .join(' · ');
 }
 
 export function Remarks({ remarks }: { readonly remarks: readonly Remark[] }) {

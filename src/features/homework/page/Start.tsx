@@ -1,34 +1,43 @@
 import { useId, useState, type FormEvent } from 'react';
 import { cleanName, MAX_NAME_LENGTH } from '../../lesson/logic/index.ts';
 import { startedWork } from './kept-homework.ts';
-import { type LoadedLesson, textIn } from '../../lesson/page/index.ts';
+import { textIn } from '../../lesson/page/index.ts';
 import { translate, useLanguage, useTexts } from '../../../app/i18n/index.ts';
 import { navigate, store } from '../../../app/state/index.ts';
 import { canSaveWork } from '../../../app/state/storage/stored-work.ts';
 import { Button } from '../../../app/ui/index.ts';
-import type { LessonFiles } from '../../lesson/page/editor/index.ts';
+import { type Assigned, isSet, titleOf } from './assigned.ts';
 import { Frame } from './Frame.tsx';
+import { LessonList } from './LessonList.tsx';
 import { openHomework } from './open.ts';
+import { startInSet } from './set-work.ts';
 import { startHomework } from './work.ts';
 
 /** Call this when the dialog is closed, because the link is no longer in the address bar. */
-export function offerAgain(title: string, lesson: LoadedLesson, files: LessonFiles): void {
-  const action = { label: 'open', run: () => openHomework({ view: 'start', lesson, files }) } as const;
-  const message = translate('homework')('start.titled', { title });
+export function offerAgain(assigned: Assigned): void {
+  const action = { label: 'open', run: () => openHomework({ view: 'start', assigned }) } as const;
+  const message = translate('homework')('start.titled', {
+    title: titleOf(assigned, store().settings.getState().language),
+  });
   store().tell({ tone: 'info', key: 'refused', params: { message }, action });
 }
 
 /** What a homework link opens: it asks for the student's name, or offers the work that this browser has. */
-export function Start({ lesson, files }: { readonly lesson: LoadedLesson; readonly files: LessonFiles }) {
+export function Start({ assigned }: { readonly assigned: Assigned }) {
   const { t } = useTexts('homework');
-  const { title, summary } = textIn(lesson, useLanguage());
+  const language = useLanguage();
+  const first = assigned.lessons[0]!;
   const id = useId();
-  const [started] = useState(() => startedWork(lesson));
+  const [started] = useState(() => [
+    ...new Set(assigned.lessons.flatMap(({ lesson }) => startedWork(lesson).map((work) => work.name))),
+  ]);
   const [name, setName] = useState('');
   const [isMissing, setMissing] = useState(false);
   const start = (chosen: string): void => {
+    if (isSet(assigned) && started.includes(chosen)) return openHomework({ view: 'set', assigned, name: chosen });
     navigate({ dialog: null });
-    startHomework(lesson, files, chosen);
+    if (isSet(assigned)) startInSet(assigned, first, chosen);
+    else startHomework(first.lesson, first.files, chosen);
   };
   const submit = (event: FormEvent): void => {
     event.preventDefault();
@@ -36,11 +45,11 @@ export function Start({ lesson, files }: { readonly lesson: LoadedLesson; readon
     else start(cleanName(name));
   };
   return (
-    <Frame title={t('start.titled', { title })} onClose={() => offerAgain(title, lesson, files)}>
-      <p>{summary}</p>
-      {started.map((work, index) => (
-        <Button key={work.name} look={index === 0 ? 'primary' : 'plain'} onClick={() => start(work.name)}>
-          {t('start.continue', { name: work.name })}
+    <Frame title={t('start.titled', { title: titleOf(assigned, language) })} onClose={() => offerAgain(assigned)}>
+      {isSet(assigned) ? <LessonList assigned={assigned} /> : <p>{textIn(first.lesson, language).summary}</p>}
+      {started.map((student, index) => (
+        <Button key={student} look={index === 0 ? 'primary' : 'plain'} onClick={() => start(student)}>
+          {t('start.continue', { name: student })}
         </Button>
       ))}
       <form className="homework__stack" onSubmit={submit}>

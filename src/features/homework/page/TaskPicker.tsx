@@ -7,7 +7,8 @@ import { loadExams } from './built-in.ts';
 import { ExamTasks } from './ExamTasks.tsx';
 import { Frame } from './Frame.tsx';
 import { openHomework } from './open.ts';
-import { original, type Original } from './original.ts';
+import type { Original } from './assigned.ts';
+import { original } from './original.ts';
 import { handOut } from './teacher.ts';
 import './task-picker.css';
 
@@ -34,7 +35,7 @@ function Form({ exams }: { readonly exams: readonly Original[] }) {
   const { t } = useTexts('homework');
   const { t: tGraded } = useTexts('graded');
   const [choice, setChoice] = useState((): TaskChoice => {
-    const current = original.getState();
+    const current = original.getState()?.lessons[0];
     return (current && choiceOf(current)) ?? { title: '', tasks: [], help: 'hints', limitMinutes: undefined };
   });
   const change = (changes: Partial<TaskChoice>): void => setChoice({ ...choice, ...changes });

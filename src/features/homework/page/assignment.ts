@@ -15,6 +15,7 @@ export function findAssignment(key: string): Assignment | undefined {
     catchUp,
     ending: (language) => {
       const t = translate('homework', language);
+      if (findHomework(key)?.set) return { text: t('set.atEnd'), label: t('set.next') };
       return { text: t('handIn.atEnd'), label: t('handIn.title') };
     },
   };

@@ -2,9 +2,10 @@ import { useEffect, useState } from 'react';
 import type { LessonFiles } from '../../lesson/page/editor/index.ts';
 import { earlierSource, exams, findEntry, loadLesson, sourcesOf } from '../../lesson/page/index.ts';
 import { choiceOf, examHomework } from '../logic/exam-homework.ts';
-import type { Original } from './original.ts';
+import type { Original } from './assigned.ts';
 
-async function loadBuiltIn(id: string): Promise<Original> {
+/** Rejects if a download fails. */
+export async function loadBuiltIn(id: string): Promise<Original> {
   const { source, translation = '' } = (await sourcesOf(id))!;
   return { files: { source, translation }, lesson: (await loadLesson(id))! };
 }
@@ -12,8 +13,9 @@ async function loadBuiltIn(id: string): Promise<Original> {
 /** Rejects if a download fails. */
 export const loadExams = (): Promise<Original[]> => Promise.all(exams.map(({ id }) => loadBuiltIn(id)));
 
-/** A built-in lesson's files in this revision, if Kubeglass has them. Rejects if a download fails. */
-export async function builtInVersion(id: string, revision: string): Promise<LessonFiles | undefined> {
+/** A built-in lesson's files in the revision that `referenceOf` names, if Kubeglass has them. Rejects if a download fails. */
+export async function builtInVersion(reference: string): Promise<LessonFiles | undefined> {
+  const [id = '', revision = ''] = reference.split('.');
   const current = findEntry(id) && (await loadBuiltIn(id));
   if (current?.lesson.revision === revision) return current.files;
   const source = await earlierSource(id, revision);
@@ -30,16 +32,14 @@ async function isUnedited(original: Original): Promise<boolean> {
   return source === builtIn?.source && ['', builtIn.translation].includes(translation);
 }
 
-/** Whether all of the original's text, apart from its title, comes with Kubeglass. Undefined while that is looked up. */
-export function useIsBuiltIn(original: Original | undefined): boolean | undefined {
-  const [known, setKnown] = useState<{ readonly original: Original; readonly isBuiltIn: boolean }>();
-  const candidate = original && seemsBuiltIn(original) ? original : undefined;
+/** For each lesson, whether all of its text, apart from its title, comes with Kubeglass. Undefined while that is looked up. */
+export function useAreBuiltIn(lessons: readonly Original[]): readonly boolean[] | undefined {
+  const [known, setKnown] = useState<{ readonly lessons: readonly Original[]; readonly areBuiltIn: boolean[] }>();
   useEffect(() => {
-    if (!candidate) return undefined;
     let isCurrent = true;
-    const show = (isBuiltIn: boolean): void => void (isCurrent && setKnown({ original: candidate, isBuiltIn }));
-    isUnedited(candidate).then(show, () => show(false));
+    const lookups = lessons.map(async (one) => seemsBuiltIn(one) && isUnedited(one).catch(() => false));
+    void Promise.all(lookups).then((areBuiltIn) => isCurrent && setKnown({ lessons, areBuiltIn }));
     return () => void (isCurrent = false);
-  }, [candidate]);
-  return !candidate ? false : known?.original === candidate ? known.isBuiltIn : undefined;
+  }, [lessons]);
+  return known?.lessons === lessons ? known.areBuiltIn : undefined;
 }

@@ -2,6 +2,7 @@ import { translate, type Language } from '../../../app/i18n/index.ts';
 import type { WorkDescription } from '../../../app/feature-api/feature.ts';
 import { store } from '../../../app/state/index.ts';
 import { readFiles } from '../../lesson/page/editor/index.ts';
+import { titleOf } from './assigned.ts';
 import { homeworkAt } from './kept-homework.ts';
 import { ORIGINAL_KEY, originalIn } from './original.ts';
 
@@ -9,7 +10,7 @@ import { ORIGINAL_KEY, originalIn } from './original.ts';
 export function describeHomework(key: string, text: string, language: Language): WorkDescription | undefined {
   const t = translate('homework', language);
   const original = key === ORIGINAL_KEY ? originalIn(text) : undefined;
-  if (original) return { title: t('work.original'), details: original.lesson.text.title };
+  if (original) return { title: t('work.original'), details: titleOf(original, language) };
   const homework = homeworkAt(key, text);
   const lesson = homework && readFiles({ source: homework.source, translation: '' }).lesson;
   if (!lesson) return undefined;

@@ -17,7 +17,7 @@ function graderOf(...names: string[]) {
   const openWorker = () => workers[workers.push(new ManualWorker()) - 1]!;
   const grader = new Grader({ openWorker, maxWorkers: 2, timeLimitMs: 1_000 });
   for (const name of names) grader.add(`${name}.json`, handInText(handInBy(name)));
-  grader.setLesson(lesson);
+  grader.setLessons([lesson]);
   return {
     grader,
     workers,
@@ -51,7 +51,7 @@ test('Cancel ends the workers and keeps the finished rows, and another original 
   vi.advanceTimersByTime(5_000);
   expect(results()).toEqual(['graded', undefined, undefined]);
   expect(workers.every(({ isEnded }) => isEnded)).toBe(true);
-  grader.setLesson({ ...lesson, id: 'other' });
+  grader.setLessons([{ ...lesson, id: 'other' }]);
   expect(results()).toEqual([undefined, undefined, undefined]);
   expect(JSON.parse(of('a').input!.lesson).id).toBe('other');
 });

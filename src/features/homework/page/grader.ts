@@ -1,7 +1,7 @@
 import { createStore } from 'zustand/vanilla';
 import { JobRunner, type RunnerOptions } from '../../../session/jobs/runner.ts';
-import { handInText, readHandIns, type HandIn } from '../logic/hand-in.ts';
-import { type GradeRequest, type GradeVerdict, verdictOf } from '../logic/grade-request.ts';
+import { handInText, readHandIns, rowOf, type HandIn, type HandInSet } from '../logic/hand-in.ts';
+import { type GradeRequest, gradeRequests, type GradeVerdict, verdictOf } from '../logic/grade-request.ts';
 import type { Row } from '../logic/result.ts';
 import type { Lesson } from '../../lesson/logic/index.ts';
 
@@ -9,6 +9,8 @@ import type { Lesson } from '../../lesson/logic/index.ts';
 export interface Entry extends Row {
   readonly id: number;
   readonly handIn?: HandIn;
+  /** The set that the hand-in came in. */
+  readonly set?: Pick<HandInSet, 'title' | 'lessons'> | undefined;
 }
 
 export const isWaiting = ({ grade, problem }: Row): boolean => !grade && !problem;
@@ -25,8 +27,8 @@ export class Grader {
     isCanceled: false,
   }));
   private readonly runner: JobRunner<GradeRequest, GradeVerdict>;
-  /** The original, as JSON. */
-  private lesson: string | undefined;
+  /** Undefined while there is no original. */
+  private requestFor: ((handIn: HandIn) => GradeRequest) | undefined;
   /** The IDs of the entries that the runner has. */
   private readonly running = new Set<number>();
   /** The text of each hand-in, so that adding a folder twice doesn't make everyone a copy of themselves. */
@@ -37,10 +39,10 @@ export class Grader {
     this.runner = new JobRunner('grade', options);
   }
 
-  /** Sets the original, and grades everything again. */
-  setLesson(lesson: Lesson | undefined): void {
+  /** Sets the original lesson, or those of a set, and grades everything again. */
+  setLessons(lessons: readonly Lesson[]): void {
     this.stopWorkers();
-    this.lesson = lesson && JSON.stringify(lesson);
+    this.requestFor = lessons.length > 0 ? gradeRequests(lessons) : undefined;
     this.run(this.state.getState().entries.map(reset));
   }
 
@@ -50,14 +52,15 @@ export class Grader {
     const added = all.filter((read, index) =>
       this.isNew(read.ok ? handInText(read.value) : JSON.stringify([source, index, text])),
     );
-    const entries = added.map((read): Entry => {
-      const row = { id: this.nextId++, source: all.length > 1 ? `${source} (${all.indexOf(read) + 1})` : source };
-      return read.ok
-        ? { ...row, name: read.value.name, studentId: read.value.studentId, handIn: read.value }
-        : { ...row, name: read.name ?? '', problem: read.problem };
-    });
+    const entries = added.map((read): Entry => ({
+      id: this.nextId++,
+      ...rowOf(read, read.link ? `${source} (${read.link})` : source),
+      ...(read.ok && { handIn: read.value, set: read.set }),
+    }));
     this.run([...this.state.getState().entries, ...entries]);
-    return all.length - added.length;
+    // The lessons of a set count as one hand-in.
+    const [before, after] = [all, added].map((reads) => new Set(reads.map(({ link }) => link)).size);
+    return before! - after!;
   }
 
   /** Adds the row of a file that couldn't be read. */
@@ -80,13 +83,13 @@ export class Grader {
   /** Empties the table. Returns a function that puts the rows back. */
   clear(): () => void {
     const { entries } = this.state.getState();
-    const [known, lesson] = [[...this.known], this.lesson];
+    const [known, requestFor] = [[...this.known], this.requestFor];
     this.stopWorkers();
     this.known.clear();
     this.run([]);
     return () => {
       for (const text of known) this.known.add(text);
-      this.run([...(lesson === this.lesson ? entries : entries.map(reset)), ...this.state.getState().entries]);
+      this.run([...(requestFor === this.requestFor ? entries : entries.map(reset)), ...this.state.getState().entries]);
     };
   }
 
@@ -96,11 +99,11 @@ export class Grader {
 
   private run(entries: readonly Entry[]): void {
     this.state.setState({ entries, isCanceled: false });
-    const { lesson, running } = this;
-    const waiting = lesson ? entries.filter((entry) => isWaiting(entry) && !running.has(entry.id)) : [];
+    const { requestFor, running } = this;
+    const waiting = requestFor ? entries.filter((entry) => isWaiting(entry) && !running.has(entry.id)) : [];
     for (const { id } of waiting) running.add(id);
     for (const { id, handIn } of waiting)
-      this.runner.start({ lesson: lesson!, handIn: handIn! }, (outcome) => this.finish(id, verdictOf(outcome)));
+      this.runner.start(requestFor!(handIn!), (outcome) => this.finish(id, verdictOf(outcome)));
   }
 
   private finish(id: number, verdict: GradeVerdict): void {

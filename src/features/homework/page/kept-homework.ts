@@ -1,4 +1,5 @@
 import type { Work } from '../logic/hand-in.ts';
+import type { Violation } from '../logic/means.ts';
 import { containingText, continuesLog, hasAnswersOf, type Lesson } from '../../lesson/logic/index.ts';
 import { StoredWork, workKeys, workText } from '../../../app/state/storage/stored-work.ts';
 import type { OwnLesson } from '../../lesson/page/index.ts';
@@ -6,6 +7,10 @@ import type { OwnLesson } from '../../lesson/page/index.ts';
 /** A lesson that a student has started as homework. The browser keeps it after they leave the lesson. */
 export interface Homework extends OwnLesson {
   readonly work: Work;
+  /** The ID of the set that it was last opened from. */
+  readonly set?: string | undefined;
+  /** What doesn't count. Finding it takes the lesson's cluster, which a set's list of lessons doesn't have. */
+  readonly violation?: Violation | undefined;
 }
 
 const PREFIX = 'homework:';

@@ -1,23 +1,29 @@
 import { translate } from '../../../app/i18n/index.ts';
 import { store } from '../../../app/state/index.ts';
-import { filesInLink, type LessonFiles } from '../../lesson/page/editor/index.ts';
-import { readHomeworkFile } from './homework-file.ts';
+import { type HomeworkFiles, readHomeworkFile } from '../logic/homework-file.ts';
+import { readAssigned } from './assigned.ts';
+import { filesInHomeworkLink } from './homework-link.ts';
 import { openHomework } from './open.ts';
-import { readOriginal } from './original.ts';
 import { gradeText } from './teacher.ts';
 
+type Failure = 'start.damaged' | 'start.damagedFile' | 'start.otherVersion' | 'lesson.failed';
+
 /** Opens `#homework=…`, which asks the student for their name, or `#handin=…`, which is added to the teacher's table. */
-export function openHomeworkLink(hash: string): void {
+export async function openHomeworkLink(hash: string): Promise<void> {
   if (hash.startsWith('#handin=')) return gradeText(translate('homework')('grade.link'), hash);
-  start(filesInLink(hash.slice('#homework='.length)), 'start.damaged');
+  const failure = /^#homework=[\w-]*$/.test(hash) ? 'start.damaged' : 'start.otherVersion';
+  await filesInHomeworkLink(hash).then(
+    (files) => start(files, failure),
+    () => start(undefined, 'lesson.failed'),
+  );
 }
 
 /** Opens the file that stands in for a homework link. */
 export const openHomeworkFile = (text: string): void => start(readHomeworkFile(text), 'start.damagedFile');
 
-function start(files: LessonFiles | undefined, error: 'start.damaged' | 'start.damagedFile'): void {
-  const read = files && readOriginal(files);
-  if (read && 'lesson' in read) return openHomework({ view: 'start', ...read });
-  const params = { message: translate('homework')(error) };
+function start(files: HomeworkFiles | undefined, failure: Failure): void {
+  const assigned = readAssigned(files);
+  if (assigned) return openHomework({ view: 'start', assigned });
+  const params = { message: translate('homework')(failure) };
   store().tell({ tone: 'error', key: 'refused', params, stays: true });
 }

@@ -3,13 +3,14 @@ import type { Work } from '../logic/hand-in.ts';
 import type { Violation } from '../logic/means.ts';
 import type { LoadedLesson } from '../../lesson/page/index.ts';
 import { navigate } from '../../../app/state/index.ts';
-import type { LessonFiles } from '../../lesson/page/editor/index.ts';
+import type { Assigned } from './assigned.ts';
 
-/** What the homework dialog shows. `start` and `handIn` are the student's views, and the others the teacher's. */
+/** What the homework dialog shows. The first three views are the teacher's, and the others the student's. */
 type HomeworkView =
   | { readonly view: 'handOut' | 'grade' }
   | { readonly view: 'tasks' }
-  | { readonly view: 'start'; readonly lesson: LoadedLesson; readonly files: LessonFiles }
+  | { readonly view: 'start'; readonly assigned: Assigned }
+  | { readonly view: 'set' | 'setHandIn'; readonly assigned: Assigned; readonly name: string }
   | {
       readonly view: 'handIn';
       readonly lesson: LoadedLesson;

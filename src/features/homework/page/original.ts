@@ -1,31 +1,23 @@
 import { createStore } from 'zustand/vanilla';
-import type { LoadedLesson } from '../../lesson/page/index.ts';
 import { translate } from '../../../app/i18n/index.ts';
 import { store } from '../../../app/state/index.ts';
 import { beforeReplacing } from '../../../app/state/session/index.ts';
 import { StorageWarning } from '../../../app/state/storage/storage-warning.ts';
 import { StoredWork } from '../../../app/state/storage/stored-work.ts';
-import { drafts, type FileProblem, type LessonFiles, readFiles } from '../../lesson/page/editor/index.ts';
+import { drafts, type FileProblem, type LessonFiles } from '../../lesson/page/editor/index.ts';
+import { findEntry } from '../../lesson/page/index.ts';
 import { choiceOf } from '../logic/exam-homework.ts';
-
-/** The lesson that the teacher hands out and grades with. It never comes from a hand-in or a homework link. */
-export interface Original {
-  readonly files: LessonFiles;
-  readonly lesson: LoadedLesson;
-}
-
-/** Returns the first problem if the lesson or its translation has mistakes. */
-export function readOriginal(files: LessonFiles): Original | FileProblem {
-  const { lesson, translated, problems } = readFiles(files);
-  return problems[0] ?? { files, lesson: { ...lesson!, key: lesson!.id, translation: translated } };
-}
+import { homeworkFileText, isSetFile, readHomeworkFile } from '../logic/homework-file.ts';
+import { type Assigned, filesOf, isSet, type Original, readAssigned, readOriginal } from './assigned.ts';
 
 export const ORIGINAL_KEY = 'kubeglass.homework.original';
 
-export function originalIn(text = ''): Original | undefined {
+/** A set is stored as its homework file, and one lesson as its files. */
+export function originalIn(text = ''): Assigned | undefined {
   try {
-    const read = readOriginal(JSON.parse(text) as LessonFiles);
-    return 'lesson' in read ? read : undefined;
+    return readAssigned(
+      isSetFile(text) ? readHomeworkFile(text) : { title: '', lessons: [JSON.parse(text) as LessonFiles] },
+    );
   } catch {
     return undefined;
   }
@@ -36,28 +28,40 @@ function keepAsDraft({ files: { source, translation } }: Original): void {
   if (translation.trim() !== '') drafts.translation.addEarlier(translation);
 }
 
-/** An original that was chosen in another tab moves to the lesson editor's earlier drafts. */
+/** An original that was chosen in another tab moves to the lesson editor's earlier drafts, unless it's built in. */
 const stored = new StoredWork(ORIGINAL_KEY, {
   isWork: (text) => originalIn(text) !== undefined,
-  keep: (text) => keepAsDraft(originalIn(text)!),
+  keep: (text) => {
+    const other = originalIn(text)!;
+    other.lessons.filter(({ lesson }) => !isSet(other) || !findEntry(lesson.id)).forEach(keepAsDraft);
+  },
 });
 const warning = new StorageWarning((notice) => store().tell(notice));
 
-/** The teacher's latest choice. The browser remembers it, because grading happens days after handing out. */
-export const original = createStore<Original | undefined>()(() => originalIn(stored.read()));
+/**
+ * What the teacher hands out and grades with. It never comes from a hand-in or a homework link. The browser remembers
+ * it, because grading happens days after handing out.
+ */
+export const original = createStore<Assigned | undefined>()(() => originalIn(stored.read()));
 
-/** Makes a lesson the original, or returns its first problem and changes nothing. */
-export function chooseOriginal({ source, translation }: LessonFiles): FileProblem | undefined {
-  const read = readOriginal({ source, translation });
-  if (!('lesson' in read)) return read;
+/** Makes a lesson or a set the original. */
+export function assign(assigned: Assigned): void {
+  const { files, lesson } = assigned.lessons[0]!;
   // Homework that was made of exam tasks may not exist as a file.
-  beforeReplacing(original.getState(), {
-    isWork: (previous) => choiceOf(previous) !== undefined && previous.files.source !== source,
+  beforeReplacing(original.getState()?.lessons[0], {
+    isWork: (previous) => choiceOf(previous) !== undefined && previous.files.source !== files.source,
     keep: keepAsDraft,
   });
-  const hasFailed = stored.write(() => JSON.stringify(read.files)) === 'failed';
+  const setText = isSet(assigned) ? homeworkFileText(filesOf(assigned)) : undefined;
+  const hasFailed = stored.write(() => setText ?? JSON.stringify(files)) === 'failed';
   const params = { message: translate('homework')('lesson.notSaved') };
-  warning.report(hasFailed, { key: 'refused', params, download: { name: `${read.lesson.id}.md`, content: source } });
-  original.setState(read, true);
-  return undefined;
+  const download = { name: setText ? 'homework.json' : `${lesson.id}.md`, content: setText ?? files.source };
+  warning.report(hasFailed, { key: 'refused', params, download });
+  original.setState(assigned, true);
+}
+
+/** Makes a lesson the original, or returns its first problem and changes nothing. */
+export function chooseOriginal(files: LessonFiles): FileProblem | undefined {
+  const read = readOriginal(files);
+  return 'lesson' in read ? void assign({ title: '', lessons: [read] }) : read;
 }

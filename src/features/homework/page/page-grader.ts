@@ -1,5 +1,6 @@
 import { store } from '../../../app/state/index.ts';
 import { effortOf } from '../logic/grade-request.ts';
+import { lessonsOf } from './assigned.ts';
 import { Grader } from './grader.ts';
 import { original } from './original.ts';
 
@@ -9,10 +10,9 @@ export const grader = new Grader({
   // With at least two, the others go on while one hand-in hangs.
   maxWorkers: Math.min(4, Math.max(2, navigator.hardwareConcurrency - 1)),
   get timeLimitMs() {
-    const lesson = original.getState()?.lesson;
-    return 60_000 * (lesson ? effortOf(lesson) : 1);
+    return 60_000 * Math.max(1, ...lessonsOf(original.getState()).map(effortOf));
   },
 });
 
-grader.setLesson(original.getState()?.lesson);
-original.subscribe((chosen) => grader.setLesson(chosen?.lesson));
+grader.setLessons(lessonsOf(original.getState()));
+original.subscribe((now, before) => now?.lessons !== before?.lessons && grader.setLessons(lessonsOf(now)));

@@ -26,7 +26,9 @@ function outcomeOf({ grade, problem }: Row, lesson: LoadedLesson, language: Lang
   if (!grade) return [{ tone: 'done', text: t('table.waiting') }];
   if (isUnconfirmed(grade)) return [];
   const { passed, total } = grade.steps;
-  if (passed === total) return [{ tone: 'ok', text: t('table.complete') }];
+  const wrong = grade.answers.total - grade.answers.passed;
+  if (passed === total && (wrong === 0 || grade.scores)) return [{ tone: 'ok', text: t('table.complete') }];
+  if (passed === total) return [{ tone: 'wait', text: t('table.someWrong', { count: wrong }) }];
   if (grade.scores) return [{ tone: 'wait', text: t('table.someTasks', { passed, total }) }];
   const title = stepTitle(textIn(lesson, language), passed);
   return [{ tone: 'wait', text: t('table.stopped', { step: passed + 1, title }) }];

@@ -1,15 +1,14 @@
 import { useEffect, useMemo, useState } from 'react';
-import { IMAGE_FILE, isTranslation, splitFile, splitImages } from '../../lesson/logic/index.ts';
-import { withImageFiles } from '../../lesson/page/editor/index.ts';
+import { IMAGE_FILE } from '../../lesson/logic/index.ts';
 import { MAX_HAND_IN_BYTES } from '../logic/hand-in.ts';
-import { sourcesOf as lessonSourcesOf } from '../../lesson/page/index.ts';
 import { translate } from '../../../app/i18n/index.ts';
-import { readFiles, type ReadFiles } from '../../../app/panels/files/read-files.ts';
+import { readFiles } from '../../../app/panels/files/read-files.ts';
 import { sourcesOf, type FileSource } from '../../../app/ui/dropped-files.ts';
+import { loadBuiltIn } from './built-in.ts';
 import { homeworkView } from './open.ts';
-import { chooseOriginal, original } from './original.ts';
+import { assign } from './original.ts';
 import { grader } from './page-grader.ts';
-import { isLessonText } from '../../../protocol/teaching/lesson-text.ts';
+import { isLesson, takeLessons, type TextFile } from './take-lessons.ts';
 
 const LIMITS = { maxFileBytes: MAX_HAND_IN_BYTES, maxTotalBytes: 200_000_000, maxFiles: 2_000 };
 const HIDDEN = /(^|\/)(\.[^/]*|Thumbs\.db|desktop\.ini)$/;
@@ -21,43 +20,10 @@ export interface TeacherInput {
   readonly error: string;
   readonly addFiles: (sources: readonly FileSource[]) => void;
   readonly addLinks: (text: string) => void;
-  readonly chooseBuiltIn: (id: string) => void;
+  readonly chooseBuiltIn: (ids: readonly string[]) => void;
 }
 
-type TextFile = ReadFiles['files'][number];
-
-const isLesson = ({ text }: TextFile): boolean => isLessonText(text);
 const mayBeHandIn = ({ text }: TextFile): boolean => /^\s*\{/.test(text) || HAS_LINK.test(text);
-
-function translates({ text }: TextFile): boolean {
-  const file = splitFile(text, []);
-  return file !== undefined && isTranslation(file);
-}
-
-/** Makes the only lesson among the files the original. Returns an error, or '' if there is none. */
-async function takeLesson(
-  lessons: readonly TextFile[],
-  images: readonly File[],
-  isAmongHandIns: boolean,
-): Promise<string> {
-  const t = translate('homework');
-  const [first, ...others] = lessons.filter((file) => !translates(file));
-  if (lessons.length === 0) return '';
-  if (!first) return t('lesson.onlyTranslation');
-  if (others.some(({ text }) => text !== first.text)) return t('lesson.several');
-  const chosen = original.getState()?.files.source;
-  // A student may have sent a lesson file, which must not replace the teacher's unnoticed.
-  if (isAmongHandIns && chosen !== undefined)
-    return splitImages(chosen).text === splitImages(first.text).text
-      ? ''
-      : t('lesson.notReplaced', { file: first.path });
-  const translation = lessons.find(translates);
-  const problem = chooseOriginal(
-    await withImageFiles({ source: first.text, translation: translation?.text ?? '' }, images),
-  );
-  const file = problem?.file === 'translation' ? translation! : first;
-  return problem ? t('lesson.invalid', { file: file.path, line: problem.line }) : '';
-}
 
 const repeated = (count: number): string =>
   count > 0 ? translate('homework')('grade.repeated', { number: count }) : '';
@@ -73,7 +39,7 @@ async function takeFiles(sources: readonly FileSource[]): Promise<string> {
   if (read.files.length + unread.length === 0) return t('grade.noFiles');
   if (homeworkView.getState().view === 'handOut' && !read.files.some((file) => isLesson(file) || mayBeHandIn(file)))
     return t('lesson.notLesson', { file: [...handIns, ...unread][0]!.path });
-  const error = await takeLesson(read.files.filter(isLesson), images, handIns.length > 0);
+  const error = await takeLessons(read.files.filter(isLesson), images, handIns.length > 0);
   const count = handIns.reduce((sum, { path, text }) => sum + grader.add(path, text), 0);
   for (const { path, reason } of unread)
     grader.addUnread(path, reason === 'large' ? 'tooLarge' : reason === 'binary' ? 'notHandIn' : 'damaged');
@@ -88,10 +54,10 @@ function takeLinks(text: string): string {
   return repeated(grader.add(t('grade.link'), text));
 }
 
-async function takeBuiltIn(id: string): Promise<string> {
-  const sources = await lessonSourcesOf(id).catch(() => undefined);
-  if (!sources) return translate('homework')('lesson.failed');
-  chooseOriginal({ source: sources.source, translation: sources.translation ?? '' });
+async function takeBuiltIn(ids: readonly string[]): Promise<string> {
+  const lessons = await Promise.all(ids.map(loadBuiltIn)).catch(() => undefined);
+  if (!lessons) return translate('homework')('lesson.failed');
+  assign({ title: '', lessons });
   return '';
 }
 
@@ -102,7 +68,7 @@ export function useTeacherInput(): TeacherInput {
     () => ({
       addFiles: (sources: readonly FileSource[]) => void (sources.length > 0 && takeFiles(sources).then(setError)),
       addLinks: (text: string) => setError(takeLinks(text)),
-      chooseBuiltIn: (id: string) => void takeBuiltIn(id).then(setError),
+      chooseBuiltIn: (ids: readonly string[]) => void takeBuiltIn(ids).then(setError),
     }),
     [],
   );

@@ -22,12 +22,13 @@ const tell = (message: string, more: Partial<Notice>): void =>
 let opening: string | undefined;
 
 /** Starts a student's homework, or continues it if this browser has work under that name. */
-export function startHomework(lesson: Lesson, { source, translation }: LessonFiles, name: string): void {
+export function startHomework(lesson: Lesson, { source, translation }: LessonFiles, name: string, set?: string): void {
   const key = homeworkKey(lesson, name);
-  if (store().activity.current.lesson === key && !isOutOfDate(key)) return;
+  const stored = findHomework(key);
+  if (store().activity.current.lesson === key && !isOutOfDate(key) && stored?.set === set) return;
   const empty = { name, commands: [], nowUs: 0, visits: [], answers: {}, hints: {}, seconds: 0 };
-  const homework = { source, translation: translation.trim() === '' ? undefined : translation };
-  openWork(key, lessonFor(lesson, name), { ...homework, work: findHomework(key)?.work ?? empty });
+  const homework = { ...stored, source, translation: translation.trim() === '' ? undefined : translation, set };
+  openWork(key, lessonFor(lesson, name), { ...homework, work: stored?.work ?? empty });
 }
 
 /** Whether the stored work has anything that this tab's cluster or guide lacks, because it was done in another tab. */
@@ -145,6 +146,10 @@ export class WorkRecorder {
     this.openStored();
     tell(translate('homework')('work.caughtUp'), {});
     return undefined;
+  }
+
+  noteViolation(violation: Homework['violation']): void {
+    this.homework = { ...this.homework, violation };
   }
 
   /** Call this when the student leaves the lesson. */

@@ -6,6 +6,7 @@ import { afterAll, expect, test, vi } from 'vitest';
 import { lessonFor } from '../../lesson/logic/student.ts';
 import { command } from '../command/grade.command.ts';
 import { handInLink, handInOf, handInText } from '../logic/hand-in.ts';
+import { homeworkFileText } from '../logic/homework-file.ts';
 import { lessonFrom, webLesson } from '../../../../tests/harness/lessons.ts';
 import { Student } from './student.ts';
 
@@ -18,6 +19,7 @@ const source = webLesson(['Read'], ['Task', 'check: [{get: cm/a}]\nsolution: kub
 const lesson = lessonFrom(source);
 writeFileSync(at('web.md'), source);
 writeFileSync(at('kept.json'), '{}');
+writeFileSync(at('damaged-set.json'), '{"kubeglass":"homework-set",');
 mkdirSync(at('empty'));
 
 test('a damaged or endless hand-in fails alone', { timeout: 240_000 }, () => {
@@ -32,14 +34,14 @@ test('a damaged or endless hand-in fails alone', { timeout: 240_000 }, () => {
   const argv = [bin, 'grade', 'web.md', 'in', 'links.txt', '--csv', 'out.csv', '--timeout', '6'];
   const { status, stdout, stderr } = spawnSync(process.execPath, argv, { cwd: folder, encoding: 'utf8' });
   expect(stdout.split('\n')).toEqual([
-    'NAME       STEPS  TASKS  ANSWERS  HINTS  SOLUTIONS  MINUTES  SOURCE',
-    'Ada        2/2    1/1    -        0      0          5        in/b.json',
-    'Bo         -      -      -        -      -          -        in/a.json',
+    'NAME       TASKS  ANSWERS  STEPS  HINTS  SOLUTIONS  MINUTES  DATE  SOURCE',
+    'Ada        1/1    -        2/2    0      0          5        -     in/b.json',
+    'Bo         -      -        -      -      -          -        -     in/a.json',
     "  ! The replay didn't finish within the time limit.",
-    'Cy[2J      -      -      -        -      -          -        in/c.json',
+    'Cy[2J      -      -        -      -      -          -        -     in/c.json',
     `  ! The hand-in's field "version" is invalid. Ask for it again.`,
-    '김민준     1/2    0/1    -        0      0          5        links.txt, link 1',
-    '(unknown)  -      -      -        -      -          -        links.txt, link 2',
+    '김민준     0/1    -        1/2    0      0          5        -     links.txt, link 1',
+    '(unknown)  -      -        -      -      -          -        -     links.txt, link 2',
     '  ! The hand-in is damaged or cut off. Ask for it again, as a file.',
     '',
     '2 graded, 3 not graded',
@@ -49,6 +51,29 @@ test('a damaged or endless hand-in fails alone', { timeout: 240_000 }, () => {
   ]);
   expect([status, stderr]).toEqual([1, expect.stringContaining('Replayed 3 of 3')]);
   expect(readFileSync(at('out.csv'), 'utf8')).toContain('\r\n"김민준",1,2,0,1,0,0,0,0,5,"","links.txt, link 1"\r\n');
+});
+
+test('a set is graded from its homework file, with one row for each student', { timeout: 240_000 }, () => {
+  const sources = [source, source.replace(/^id: .*/m, 'id: second')];
+  writeFileSync(
+    at('set.json'),
+    homeworkFileText({ title: '', lessons: sources.map((one) => ({ source: one, translation: '' })) }),
+  );
+  const [first, second] = sources.map((one) => new Student(lessonFrom(one), 'Ada').solve().handIn());
+  const set = { kubeglass: 'hand-in-set', version: 1, title: '', lessons: [], date: '2027-01-05T09:30:00Z' } as const;
+  writeFileSync(at('ada-set.json'), handInText({ ...set, handIns: [first, second] }));
+  writeFileSync(at('bo-set.json'), handInText({ ...set, handIns: [new Student(lesson, 'Bo').solve(1).handIn()] }));
+  const argv = [bin, 'grade', 'set.json', 'ada-set.json', 'bo-set.json', '--csv', 'set.csv'];
+  const env = { ...process.env, TZ: 'Asia/Seoul' };
+  const { status, stdout } = spawnSync(process.execPath, argv, { cwd: folder, encoding: 'utf8', env });
+  expect(stdout.split('\n').slice(3, 7)).toEqual([
+    'NAME  TASKS  ANSWERS  LESSONS  HINTS  SOLUTIONS  MINUTES  DATE              SOURCE',
+    'Ada   2/2    -        2/2      0      0          10       2027-01-05 18:30  ada-set.json',
+    'Bo    0/2    -        0/2      0      0          5        2027-01-05 18:30  bo-set.json',
+    '  ! Lesson 2: No work.',
+  ]);
+  expect(status).toBe(0);
+  expect(readFileSync(at('set.csv'), 'utf8').trim().split('\r\n')).toHaveLength(3);
 });
 
 test('failed tests are named in the language of the results', { timeout: 240_000 }, () => {
@@ -80,6 +105,7 @@ test.each([
   [[at('kept.json'), at('web.md')], 'the first file must be the lesson'],
   [[at('web.md'), '--csv', at('kept.json')], '--csv would overwrite'],
   [[at('web.md'), '--csv', at('missing/out.csv')], "can't write"],
+  [[at('damaged-set.json'), at('web.md')], 'is damaged, or needs a newer Kubeglass'],
   [[at('web.md'), '--timeout', '0'], '--timeout must be'],
 ])('an invalid command line is explained: %#', async (argv, message) => {
   const error = vi.spyOn(console, 'error').mockImplementation(() => undefined);

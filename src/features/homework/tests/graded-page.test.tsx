@@ -71,7 +71,7 @@ test('graded homework goes from hand-out to CSV, with an honest, a partial and a
   await press('Hand out');
   await drop({ 'honest.json': honest, 'partial.json': partial.replace('"007"', '"008"'), 'copied.json': copied });
   await shows('Graded 3 of 3');
-  expect(rowOf('honest.json')).toMatch(/^Ada007honest.json\|6 of 10\|6 · 0 · 0\|/);
+  expect(rowOf('honest.json')).toMatch(/^Ada007honest.json[-\d: ]{16}\|6 of 10\|6 · 0 · 0\|/);
   expect(rowOf('partial.json')).toContain('|2 of 10|2 · 0 · 0|');
   expect(rowOf('partial.json')).toContain('Task 1 failed: “The containers get the variable”.');
   expect(rowOf('copied.json')).toMatch(/\|0 of 10\|.*Same commands as Ada/);

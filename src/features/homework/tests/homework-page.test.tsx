@@ -73,7 +73,7 @@ async function doHomework(app: App, link: string): Promise<{ readonly file: stri
   await app.command({ type: 'kubectl', line: 'get pods' });
   await fixImage(app);
   await press('Hand in');
-  await shows('Bo: 1 of 3 steps passed.');
+  await shows('Bo: 1 of 2 tasks solved, 0 of 1 question right');
   const partial = await linkIn('Hand-in link');
 
   location.hash = link;
@@ -124,11 +124,13 @@ test('homework goes from hand-out to CSV, with honest, partial, copied, tampered
   });
   await shows('Graded 4 of 5');
   expect(rowOf('honest.json')).toMatch(
-    /^=김민수 <b>\s*honest.json\s+3 of 3\s+1 of 1\s+1\s.*Complete\s*Same commands as Copy\.\s*$/s,
+    /^=김민수 <b>\s*honest.json[-\d: ]{16}\s+2 of 2\s+1 of 1\s+1\s.*Complete\s*Same commands as Copy\.\s*$/s,
   );
-  expect(rowOf('Link')).toMatch(/^Bo\s*Link\s+1 of 3.*Stopped at step 2: Will customers get an answer now\?\s*$/s);
+  expect(rowOf('Link')).toMatch(
+    /^Bo\s*Link[-\d: ]{16}\s+1 of 2\s+0 of 1.*Stopped at step 2: Will customers get an answer now\?\s*$/s,
+  );
   expect(rowOf('copied.json')).toContain(`Same commands as ${NAME}`);
-  expect(rowOf('tampered.json')).toMatch(/0 of 3.*The replay doesn't confirm step 1/s);
+  expect(rowOf('tampered.json')).toMatch(/0 of 2.*The replay doesn't confirm step 1/s);
   expect(rowOf('damaged.json')).toContain('damaged or cut off');
   await replay();
 
@@ -195,7 +197,7 @@ test.each(Object.keys(waysOn))("after a command in a stale tab, %s leads to the 
   await waysOn[way]!(app);
   await says('Will customers get an answer now?');
   await press('Hand in');
-  await shows('Bo: 1 of 3 steps passed.');
+  await shows('Bo: 1 of 2 tasks solved, 0 of 1 question right');
   expect(await download('Download file')).toContain('set image');
   expect(document.body).not.toHaveTextContent('further along in another tab');
 });

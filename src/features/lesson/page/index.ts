@@ -10,6 +10,8 @@ export { editManifest } from './guide/controls.tsx';
 export { catalog, type CatalogEntry, findEntry } from './course/catalog.ts';
 export { LECTURE, type LoadedLesson, loadedLesson, loadLesson, sourcesOf, textIn } from './course/load.ts';
 export { findOwnLesson, type OwnLesson } from './course/own-lessons.ts';
+export { inCourseOrder } from './course/chapters.ts';
+export { HOUR } from './course/paths.ts';
 export { earlierSource } from './course/earlier-lessons.ts';
 export { linkedStepIndex, stepLinkName } from './course/step-links.ts';
 export { exams } from './exams/exams.ts';

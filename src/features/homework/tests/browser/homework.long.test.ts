@@ -37,7 +37,7 @@ test('homework is handed out, started, reloaded, handed in, graded in a worker a
   await button(page, 'Hand in').click();
   await openLink(page, await page.getByRole('textbox', { name: 'Hand-in link' }).inputValue());
 
-  await page.getByRole('row', { name: /^Bo.*1 of 3/ }).waitFor();
+  await page.getByRole('row', { name: /^Bo.*1 of 2/ }).waitFor();
   const [file] = await Promise.all([page.waitForEvent('download'), button(page, 'Download CSV').click()]);
   expect(readFileSync(await file.path(), 'utf8')).toMatch(/^\uFEFF.*\r\n"?Bo"?,1,/);
   expect(complaints).toEqual([]);

@@ -29,6 +29,9 @@ export const challenges = catalog.filter(({ chapter }) => chapter === 'challenge
 const parts: readonly CoursePart[] = [hour, ...chapters];
 const path = parts.flatMap(({ entries }) => entries);
 
+/** The whole catalog: the first hour, the chapters, and then the rest. */
+export const inCourseOrder: readonly CatalogEntry[] = [...new Set([...path, ...catalog])];
+
 export const prerequisitesOf = ({ id }: CatalogEntry): CatalogEntry[] => entriesOf(BUILDS_ON[id] ?? []);
 
 export const countFinished = (entries: readonly CatalogEntry[], finished: Finished): number =>

@@ -2,6 +2,7 @@ import { useId, useMemo, useState, type KeyboardEvent, type ReactNode } from 're
 import { translate, useLanguage, useTexts } from '../../../../app/i18n/index.ts';
 import { createSearch } from '../../../../app/search/search.ts';
 import { catalog, type CatalogEntry, type Chapter } from '../course/catalog.ts';
+import { inCourseOrder } from '../course/chapters.ts';
 import { LessonPreview } from './LessonPreview.tsx';
 import './picker.css';
 
@@ -27,17 +28,24 @@ function useMatches(query: string): readonly CatalogEntry[] {
       ),
     [language],
   );
-  return query.trim() === '' ? catalog : search(query).map(({ entry }) => entry);
+  return query.trim() === '' ? inCourseOrder : search(query).map(({ entry }) => entry);
 }
 
 function goToResults(event: KeyboardEvent): void {
   if (event.nativeEvent.isComposing || (event.key !== 'Enter' && event.key !== 'ArrowDown')) return;
   event.preventDefault();
-  event.currentTarget.closest('.lesson-picker')!.querySelector<HTMLElement>('input:checked')?.focus();
+  event.currentTarget.closest('.lesson-picker')!.querySelector<HTMLElement>('.is-shown input')?.focus();
 }
 
-/** Finds a built-in lesson by search or chapter, and previews it. `actions` renders the buttons that use it. */
-export function LessonPicker({ actions }: { readonly actions: (id: string) => ReactNode }) {
+interface LessonPickerProps {
+  /** Renders the buttons that use the previewed lesson, or the ticked ones. */
+  readonly actions: (id: string) => ReactNode;
+  /** Makes it a choice of several lessons. */
+  readonly ticks?: { readonly ids: readonly string[]; readonly toggle: (id: string) => void };
+}
+
+/** Finds a built-in lesson by search or chapter, and previews it. */
+export function LessonPicker({ actions, ticks }: LessonPickerProps) {
   const [{ t }, { t: tLesson }] = [useTexts('lessonPicker'), useTexts('lesson')];
   const language = useLanguage();
   const group = useId();
@@ -71,12 +79,18 @@ export function LessonPicker({ actions }: { readonly actions: (id: string) => Re
           <div
             key={`${chapter} ${query}`}
             className="card lesson-picker__list"
-            role="radiogroup"
+            role={ticks ? 'group' : 'radiogroup'}
             aria-label={t('list')}
           >
             {entries.map((entry) => (
-              <label key={entry.id} className="check">
-                <input type="radio" name={group} checked={entry === selected} onChange={() => setChosen(entry)} />
+              <label key={entry.id} className={entry === selected ? 'check is-shown' : 'check'}>
+                <input
+                  type={ticks ? 'checkbox' : 'radio'}
+                  name={group}
+                  checked={ticks?.ids.includes(entry.id) ?? entry === selected}
+                  onFocus={() => setChosen(entry)}
+                  onChange={() => (setChosen(entry), ticks?.toggle(entry.id))}
+                />
                 <span>{entry.title[language]}</span>{' '}
                 <small>{tLesson('course.minutes', { count: entry.minutes })}</small>
               </label>
