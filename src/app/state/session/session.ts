@@ -72,19 +72,15 @@ export class Session {
     return withGiven(this.current, [...this.given, ...unheard]);
   }
 
-  /**
-   * Opens the link's session, or else the server's, or else the saved one, or else a new one. With `isResuming`, it
-   * skips the server's and leaves the clock paused, for an activity that continues in the saved session.
-   */
+  /** Opens the link's session, the server's, the saved one or a new one. `isResuming` takes the saved one, paused. */
   async open(hash: string, isResuming = false): Promise<void> {
-    const attaches = this.world.attach && !isResuming;
-    if (attaches && !standsAlone(hash)) return this.attach();
+    if (this.world.attach && !isResuming && !standsAlone(hash)) return this.attach();
     const request = ++this.requests;
     const asked =
       (await this.world.named?.(hash)) ?? (await accepted(await foundInLink(hash), this.saved, this.notify));
     const linked = asked && (await this.world.admits?.(asked)) !== false ? asked : undefined;
     if (request !== this.requests) return;
-    if (attaches && !linked) return this.attach();
+    if (this.world.attach && !isResuming && !linked) return this.attach();
     if (!linked && this.port) return;
     const last = linked ? undefined : await foundLast(this.world.saved);
     const session = linked ?? (await accepted(last, this.saved, this.notify)) ?? this.world.first ?? freshSession();
