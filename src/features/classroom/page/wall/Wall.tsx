@@ -4,12 +4,14 @@ import { Glyph } from '../../../../app/ui/index.ts';
 import './wall.css';
 
 const MIN_COLUMNS = 3;
+/** As many as fit on a 720p projector. More rows are added only when more columns would be too narrow. */
+const ROWS = 5;
 
 /** A grid with a `Tile` for each student. It fills the remaining height of a flex column, or a grid cell. */
 export function Wall({ children }: { readonly children: ReactNode }) {
   const { t } = useTexts('classroom');
   const count = Children.toArray(children).length;
-  const columns = Math.max(MIN_COLUMNS, Math.ceil(Math.sqrt(count)));
+  const columns = Math.max(MIN_COLUMNS, Math.ceil(Math.sqrt(count)), Math.ceil(count / ROWS));
   return (
     <ul className="class-wall" aria-label={t('roster.label')} style={{ '--columns': columns } as CSSProperties}>
       {children}
