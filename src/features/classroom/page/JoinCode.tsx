@@ -6,6 +6,9 @@ import { Button, useKeyBindings } from '../../../app/ui/index.ts';
 
 export type TeacherView = Extract<ClassView, { role: 'teacher' }>;
 
+/** The server's address, as students type it. */
+const typedAddress = (): string => roomAddress().replace(/\/?([?#].*)?$/, '');
+
 /** How to join: the QR code, and the address and code for those who type them. */
 export function JoinCode({ code }: { readonly code: string }) {
   const { t } = useTexts('classroom');
@@ -15,7 +18,7 @@ export function JoinCode({ code }: { readonly code: string }) {
       <QrCode text={`${origin}${pathname}?join=${code}`} label={t('view.qr')} tooLong="" />
       <dl>
         <dt>{t('view.address')}</dt>
-        <dd className="join-code__address">{origin + pathname.replace(/\/$/, '')}</dd>
+        <dd className="join-code__address">{typedAddress()}</dd>
         <dt>{t('joinCode')}</dt>
         <dd className="join-code__code">{code}</dd>
       </dl>
@@ -24,12 +27,12 @@ export function JoinCode({ code }: { readonly code: string }) {
   );
 }
 
-/** The code alone, for a corner of the screen. */
+/** The address and the code, for a corner of the screen. */
 export function SmallJoinCode({ code }: { readonly code: string }) {
   const { t } = useTexts('classroom');
   return (
     <p className="small-join-code">
-      {t('joinCode')} <b>{code}</b>
+      {t('joinCode')} <b>{code}</b> <span>{typedAddress()}</span>
     </p>
   );
 }
