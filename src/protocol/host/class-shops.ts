@@ -56,6 +56,8 @@ export interface ShopsMoment {
 export type ShopReason =
   | 'late'
   | 'otherApp'
+  | 'missing'
+  | 'selector'
   | 'brokenBefore'
   | 'noPod'
   | 'wrongProbe'
@@ -101,6 +103,8 @@ export interface ShopSetup {
    * `otherPods` is a full quota in which something besides the shop has pods. A `probe` checks the wrong port.
    */
   readonly problem?: 'missing' | 'otherApp' | 'selector' | 'probe' | 'quota' | 'otherPods' | undefined;
+  /** The object that is `missing`, or the Service with the wrong `selector`. */
+  readonly culprit?: { readonly kind: 'Deployment' | 'Service'; readonly app: ShopApp };
 }
 
 export interface ShopEntry {

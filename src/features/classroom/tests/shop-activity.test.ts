@@ -59,6 +59,15 @@ describe('Keep your shop alive', { timeout: 60_000 }, () => {
     expect((await shopsOf(ben)).entries[0]!.setup).toMatchObject({ problem: 'probe', tolerations: { shop: 5 } });
   });
 
+  it('names the Service that is missing or selects no pod', async () => {
+    const culprit = { kind: 'Service', app: 'cart' };
+    await ben.type('kubectl set selector service cart app=kart');
+    expect((await shopsOf(ben)).entries[0]!.setup).toMatchObject({ problem: 'selector', culprit });
+    await ben.type('kubectl delete service cart');
+    expect((await shopsOf(ben)).entries[0]!.setup).toMatchObject({ problem: 'missing', culprit });
+    expect(await ben.type('kubectl expose deployment cart')).toContain('exposed');
+  });
+
   it('keeps the predictions when a failure is undone', async () => {
     const vote = async (choice: number) =>
       ana.request('PUT', `polls/${(await shopsOf(ana)).poll}/answers/me`, { choice });

@@ -78,3 +78,15 @@ it("doesn't call a short toleration luck, or a probe of the wrong port a success
     'untested',
   );
 });
+
+it.each([
+  ['missing', 'Service', 's2 c1', 'missing'],
+  ['selector', 'Service', 's2 c1', 'selector'],
+  ['missing', 'Deployment', 's2', 'missing'],
+  // The cart's pod has outlived its Deployment.
+  ['missing', 'Deployment', 's2 c1', 'lostAll'],
+] as const)("with the problem %s in the cart's %s and the pods %s, the reason is %s", (problem, kind, pods, reason) => {
+  const moments = [0, 70, 90].map((seconds) => at(seconds, pods, { answered: 0, failed: seconds }));
+  const result = judge('power', 'ana', { settings, problem, culprit: { kind, app: 'cart' } }, moments);
+  expect(result).toMatchObject({ outcome: 'down', reason, facts: reason === problem ? { kind, app: 'cart' } : {} });
+});

@@ -92,6 +92,11 @@ export function judge(round: RoundId, id: string, setup: ShopSetup, moments: rea
   const failed = last.shops[id]!.failed - from.shops[id]!.failed;
   const outcome = answered === 0 ? 'down' : failed <= TOLERATED_SHARE * (answered + failed) ? 'up' : 'failing';
   const first = moments[0]!.shops[id]!;
+  const { problem, culprit } = setup;
+  // Pods can outlive their Deployment, and then its absence explains nothing.
+  const isCutOff = culprit && (culprit.kind === 'Service' || ready(last.shops[id]!.pods, culprit.app).length === 0);
+  if (isCutOff && outcome === 'down' && (problem === 'missing' || problem === 'selector'))
+    return { outcome, reason: problem, facts: culprit };
   const app = APPS.find((one) => ready(first.pods, one).length === 0);
   if (app || first.health === 'down')
     return {

@@ -64,7 +64,7 @@ export function Reason({ entry: { result, id, setup }, shops }: ViewProps & { re
   return [
     t(`reasons.${result.reason}`, { count: 1, ...result.facts }),
     hadGap && t('gap', { count: failed }),
-    problem && problem !== 'otherApp' && t(`hadProblem.${problem}`),
+    problem && problem !== 'otherApp' && problem !== result.reason && t(`hadProblem.${problem}`, { ...setup?.culprit }),
   ]
     .filter(Boolean)
     .join(' ');

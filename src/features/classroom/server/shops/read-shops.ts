@@ -118,7 +118,7 @@ export class ShopReader {
       cpu: cpuLimitOf(container),
       autoscaler: this.autoscalerIn(namespace) !== undefined,
     };
-    return { settings, tolerations: { shop: tolerationOf(shop), cart: tolerationOf(cart) }, problem: this.problemIn(namespace) };
+    return { settings, tolerations: { shop: tolerationOf(shop), cart: tolerationOf(cart) }, ...this.problemIn(namespace) };
   }
 
   /** The fields of the stored objects that a round is about. */
@@ -144,7 +144,7 @@ export class ShopReader {
       .join('---\n');
   }
 
-  private problemIn(namespace: string): ShopSetup['problem'] {
+  private problemIn(namespace: string): Pick<ShopSetup, 'problem' | 'culprit'> {
     const [deployments, services] = [this.named('deployments', namespace), this.named('services', namespace)];
     const pods = this.podsIn(namespace).filter(isPodActive);
     const selected = services.map((service) => {
@@ -153,16 +153,19 @@ export class ShopReader {
       return labels.length > 0 ? pods.filter(isSelected) : [];
     });
     const has = (app: ShopPod['app']): boolean => pods.some((pod) => appOf(pod) === app);
-    if (APPS.some((app, index) => selected[index]!.some((pod) => appOf(pod) !== app))) return 'otherApp';
-    if ([...deployments, ...services].includes(undefined)) return 'missing';
-    if (APPS.some((app, index) => has(app) && selected[index]!.length === 0)) return 'selector';
-    if (probesWrongPort(containerOf(deployments[0])!)) return 'probe';
+    if (APPS.some((app, index) => selected[index]!.some((pod) => appOf(pod) !== app))) return { problem: 'otherApp' };
+    const [noDeployment, noService] = [deployments, services].map((objects) => APPS[objects.indexOf(undefined)]);
+    if (noService) return { problem: 'missing', culprit: { kind: 'Service', app: noService } };
+    if (noDeployment) return { problem: 'missing', culprit: { kind: 'Deployment', app: noDeployment } };
+    const unselected = APPS.find((app, index) => has(app) && selected[index]!.length === 0);
+    if (unselected) return { problem: 'selector', culprit: { kind: 'Service', app: unselected } };
+    if (probesWrongPort(containerOf(deployments[0])!)) return { problem: 'probe' };
     // The condition outlasts its cause until the ReplicaSet controller tries again.
     const { pods: maxPods, cpu: maxCpu = Infinity } = ROUNDS[this.round].quota;
     const usedCpu = pods.reduce((sum, pod) => sum + cpuLimitOf(pod.spec?.containers[0]), 0);
     const hasNoRoom = (one: KubeObject | undefined) => pods.length >= maxPods || usedCpu + cpuLimitOf(containerOf(one)) > maxCpu;
-    if (!deployments.filter(isOverQuota).some(hasNoRoom)) return undefined;
-    return has('other') ? 'otherPods' : 'quota';
+    if (!deployments.filter(isOverQuota).some(hasNoRoom)) return {};
+    return { problem: has('other') ? 'otherPods' : 'quota' };
   }
 
   private named(resource: string, namespace: string): (KubeObject | undefined)[] {

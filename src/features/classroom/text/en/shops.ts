@@ -137,7 +137,7 @@ export const shops = {
     failed_one: '{{count}} failed',
     failed_other: '{{count}} failed',
     quota: 'Quota exceeded',
-    missing: 'Object deleted',
+    missing: 'No {{app}} {{kind}}',
     otherApp: 'Wrong image',
     selector: 'Wrong selector',
     otherPods: 'Quota exceeded',
@@ -146,10 +146,10 @@ export const shops = {
   problems: {
     quota:
       'A Deployment needs a new pod, for a replica or a rolling update, and the quota has no room for it. Use fewer or smaller pods.',
-    missing: 'A Deployment or Service named shop or cart is missing. Start over creates it again.',
+    missing: 'The {{kind}} named {{app}} is missing. Start over creates it again.',
     otherApp:
       "A Service selects pods that don't run its app's image, so the result won't count. Start over repairs that.",
-    selector: "A Service's selector matches none of its pods. Correct it, or select Start over.",
+    selector: "The {{app}} Service's selector matches no {{app}} pod. Correct it, or select Start over.",
     otherPods:
       "Pods that aren't part of the shop use the quota that it needs. Delete their workload, or select Start over.",
     probe: "A probe doesn't check port 8080, where the shop listens. Even a good pod can't become Ready.",
@@ -197,7 +197,6 @@ export const shops = {
     end: 'End the activity',
     endText: 'The shops and their results are discarded. The class returns to its earlier cluster.',
     confirmEnd: 'End',
-    stageText: "Namespaces there contain students' names.",
     againText:
       'Every shop returns to how it was before the failure, and students predict again. You can no longer compare or rewind this try, and editors that students opened since then close without saving.',
   },
@@ -261,6 +260,8 @@ export const shops = {
   brief: {
     late: 'Started late',
     otherApp: 'Wrong image',
+    missing: 'No {{app}} {{kind}}',
+    selector: 'Wrong selector',
     brokenBefore: 'Down before',
     unexplained: 'Cause unknown',
     spread: 'Both spread out',
@@ -291,6 +292,10 @@ export const shops = {
   reasons: {
     late: "This shop wasn't serving yet when the failure began. It takes part in the next try.",
     otherApp: "A Service selected pods that don't run its app's image, so the result doesn't count.",
+    missing:
+      'The {{kind}} named {{app}} was already missing when the failure began, so no request could reach a {{app}} pod. Every request needs one.',
+    selector:
+      "When the failure began, the {{app}} Service's selector already matched no {{app}} pod, so the Service had no endpoints. Every request needs a {{app}} pod.",
     brokenBefore:
       "Every request was failing even before the failure, although pods were Ready. Check the Services' selectors and ports, and the NetworkPolicies.",
     unexplained:
@@ -348,8 +353,8 @@ export const shops = {
   hadProblem: {
     quota: 'The quota was already blocking a pod before the failure.',
     otherPods: "Pods that aren't part of the shop used some of its quota.",
-    selector: "A Service's selector matched none of its pods.",
-    missing: 'A Deployment or Service was missing.',
+    selector: "The {{app}} Service's selector matched no {{app}} pod.",
+    missing: 'The {{kind}} named {{app}} was missing.',
     probe: 'A probe checked the wrong port.',
   },
   recap: {

@@ -136,7 +136,7 @@ export const shops: Translation<typeof english> = {
     failed_one: '요청 {{count}}개 실패',
     failed_other: '요청 {{count}}개 실패',
     quota: '쿼터 초과',
-    missing: '오브젝트 삭제됨',
+    missing: '{{app}} {{kind}} 없음',
     otherApp: '다른 이미지',
     selector: '셀렉터 불일치',
     otherPods: '쿼터 초과',
@@ -144,10 +144,10 @@ export const shops: Translation<typeof english> = {
   },
   problems: {
     quota: '레플리카 추가나 롤링 업데이트에 필요한 새 파드를 만들 쿼터가 없습니다. 파드의 수나 크기를 줄이세요.',
-    missing: 'shop 또는 cart 디플로이먼트나 서비스가 없습니다. 처음부터 다시를 누르면 다시 만들어집니다.',
+    missing: '{{app}} {{kind}} 오브젝트가 없습니다. 처음부터 다시를 누르면 다시 만들어집니다.',
     otherApp:
       '서비스가 다른 이미지의 파드를 선택하고 있어 결과를 판정할 수 없습니다. 처음부터 다시를 누르면 복구됩니다.',
-    selector: '서비스의 셀렉터와 일치하는 파드가 없습니다. 셀렉터를 고치거나 처음부터 다시를 누르세요.',
+    selector: '{{app}} 서비스의 셀렉터와 일치하는 {{app}} 파드가 없습니다. 셀렉터를 고치거나 처음부터 다시를 누르세요.',
     otherPods:
       '쇼핑몰과 무관한 파드가 필요한 쿼터를 차지하고 있습니다. 그 워크로드를 삭제하거나 처음부터 다시를 누르세요.',
     probe: '프로브가 shop의 8080 포트를 검사하지 않습니다. 정상 파드도 Ready가 될 수 없습니다.',
@@ -195,7 +195,6 @@ export const shops: Translation<typeof english> = {
     end: '활동 끝내기',
     endText: '쇼핑몰과 결과가 삭제되고, 모두 활동 전의 클러스터로 돌아갑니다.',
     confirmEnd: '끝내기',
-    stageText: '네임스페이스에 학생 이름이 드러납니다.',
     againText:
       '모든 쇼핑몰이 장애 직전으로 돌아가고 학생들이 다시 예측합니다. 이번 시도는 더 이상 비교하거나 되감을 수 없으며, 그 뒤에 학생이 연 편집기는 저장되지 않고 닫힙니다.',
   },
@@ -257,6 +256,8 @@ export const shops: Translation<typeof english> = {
   brief: {
     late: '늦게 시작',
     otherApp: '다른 이미지',
+    missing: '{{app}} {{kind}} 없음',
+    selector: '셀렉터 불일치',
     brokenBefore: '이미 중단됨',
     unexplained: '원인 불명',
     spread: '둘 다 분산됨',
@@ -287,6 +288,10 @@ export const shops: Translation<typeof english> = {
   reasons: {
     late: '장애가 시작될 때 아직 쇼핑몰이 열리지 않았습니다. 다음 시도부터 참여합니다.',
     otherApp: '서비스가 다른 이미지의 파드를 선택하고 있어 결과를 판정할 수 없습니다.',
+    missing:
+      '장애가 시작될 때 이미 {{app}} {{kind}} 오브젝트가 없어서, 모든 요청에 필요한 {{app}} 파드에 요청이 닿지 못했습니다.',
+    selector:
+      '장애가 시작될 때 이미 {{app}} 서비스의 셀렉터와 일치하는 {{app}} 파드가 없어 엔드포인트가 없었습니다. 모든 요청에는 {{app}} 파드가 필요합니다.',
     brokenBefore:
       '파드는 Ready였지만 장애 전부터 모든 요청이 실패했습니다. 서비스의 셀렉터와 포트, 네트워크 정책을 확인하세요.',
     unexplained: '요청이 실패했지만 이 라운드의 일반적인 원인은 아닙니다. kubectl로 파드, 이벤트, 로그를 살펴보세요.',
@@ -344,8 +349,8 @@ export const shops: Translation<typeof english> = {
   hadProblem: {
     quota: '장애 전부터 쿼터 때문에 만들지 못한 파드가 있었습니다.',
     otherPods: '쇼핑몰과 무관한 파드가 쿼터를 차지하고 있었습니다.',
-    selector: '서비스의 셀렉터와 일치하는 파드가 없었습니다.',
-    missing: '디플로이먼트나 서비스가 없었습니다.',
+    selector: '{{app}} 서비스의 셀렉터와 일치하는 {{app}} 파드가 없었습니다.',
+    missing: '{{app}} {{kind}} 오브젝트가 없었습니다.',
     probe: '프로브가 잘못된 포트를 검사했습니다.',
   },
   recap: {

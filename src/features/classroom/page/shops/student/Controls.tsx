@@ -18,7 +18,7 @@ export function Controls({ shops: { round, phase, moment }, entry: { id, setup }
   if (!settings) return <p role="status">{t('own.creating')}</p>;
   const { quota, controls } = ROUNDS[round];
   const { pods, cpu } = usageOf(moment.shops[id]?.pods ?? []);
-  const problem = isLocked ? '' : error || (setup?.problem && t(`problems.${setup.problem}`));
+  const problem = isLocked ? '' : error || (setup?.problem && t(`problems.${setup.problem}`, { ...setup.culprit }));
   return (
     <fieldset className="card shop-controls" disabled={isLocked} aria-label={t('controls.title')}>
       {isLocked && <p className="shop-controls__locked">{t(phase === 'prepare' ? 'own.paused' : 'own.locked')}</p>}

@@ -11,6 +11,8 @@ const BY_REASON: Readonly<Partial<Record<ShopReason, string>>> = {
   noRollout: 'deployment',
   oldPodsGone: 'deployment',
   otherApp: 'names-stay',
+  missing: 'names-stay',
+  selector: 'names-stay',
   brokenBefore: 'names-stay',
 };
 

@@ -31,7 +31,7 @@ export function ShopWall({ shops, selected, onSelect }: ShopWallProps) {
   const noteOf = ({ id, result, setup, predictsUp }: ShopEntry): string => {
     if (result) return t(`brief.${result.reason}`, { ...result.facts });
     if (!isPreparing) return t('tile.failed', { count: shops.moment.shops[id]?.failed ?? 0 });
-    return t(`tile.${setup?.problem ?? (predictsUp === undefined ? 'preparing' : 'predicted')}`);
+    return t(`tile.${setup?.problem ?? (predictsUp === undefined ? 'preparing' : 'predicted')}`, { ...setup?.culprit });
   };
   return (
     <Wall>
@@ -74,7 +74,9 @@ export function Selection({ shops, id }: { readonly shops: ShopsView; readonly i
       t('hint.failure')
     );
   const replicas = setup && t('replicas', { shop: setup.settings.shop, cart: setup.settings.cart });
-  const own = setup?.problem ? t(`problems.${setup.problem}`) : (replicas ?? t('status.starting'));
+  const own = setup?.problem
+    ? t(`problems.${setup.problem}`, { ...setup.culprit })
+    : (replicas ?? t('status.starting'));
   return (
     <p className="shops-teacher__selection" aria-live="polite">
       {entry && (

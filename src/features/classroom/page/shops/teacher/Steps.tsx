@@ -41,7 +41,7 @@ export function Steps({ shops, send, isSending, children }: StepsProps) {
     </Button>
   );
   const items: MenuItem[] = [
-    { id: 'stage', label: t('steps.stage'), description: t('steps.stageText'), onSelect: () => showShops(false) },
+    { id: 'stage', label: t('steps.stage'), onSelect: () => showShops(false) },
     { kind: 'separator', id: 'rounds' },
     ...[...ROUND_IDS, 'end' as const].map((id) => ({ id, label: titleOf(id), onSelect: () => setMove(id) })),
   ];
