@@ -13,6 +13,7 @@ import { DataButtons } from './DataButtons.tsx';
 import { useViewChanges } from './useViewChanges.ts';
 import './frame.css';
 import { NamespaceSelect } from '../kit/components/NamespaceSelect.tsx';
+import { labelMask } from '../kit/names/label-mask.ts';
 
 const DrawnView = lazy(() => import('./DrawnView.tsx').then((module) => module.DrawnView));
 
@@ -58,8 +59,9 @@ export function Stage({ large = false, onlooker, timeNote }: StageProps) {
   const { t } = useTexts('views');
   const label = useTexts('stage').t('stage');
   const { view, navigate, selection, concealment, lesson, playback, world, deck } = useAppStore();
-  // Everything in a view depends on the filter, so it starts over.
+  // Everything in a view depends on the filter and the mask, so it starts over.
   const namespace = useStore(world.filter.state);
+  const isMasked = useStore(labelMask, ({ mask }) => mask !== undefined);
   const isConcealed = useStore(concealment.isOn);
   const name = useStore(view, (state) => state.name);
   const isNeeded = useStore(lesson, ({ needsControls }) => needsControls) && name !== 'cluster';
@@ -105,7 +107,7 @@ export function Stage({ large = false, onlooker, timeNote }: StageProps) {
           {name === 'cluster' && !isReadOnly && <ClusterButtons isConcealed={isConcealed} />}
         </div>
         <Tabs.Content value={tabOf(name)} className="stage__view" tabIndex={-1} inert={isLeaving}>
-          <figure key={namespace} aria-label={t(`figure.${name}`)}>
+          <figure key={`${namespace} ${isMasked}`} aria-label={t(`figure.${name}`)}>
             {name === 'cluster' ? (
               <ClusterView minText={minText} isReadOnly={isReadOnly} bar={controls} />
             ) : (

@@ -1,8 +1,11 @@
+import { masked } from './label-mask.ts';
+
 /** Whether a text fits the space that it has. */
 export type Fits = (text: string) => boolean;
 
 /** Cuts the middle out of a text until it fits. `head` is the share of the kept characters that come from its start. */
-export function shorten(text: string, fits: Fits, head = 0.5): string {
+export function shorten(whole: string, fits: Fits, head = 0.5): string {
+  const text = masked(whole);
   if (fits(text)) return text;
   const letters = [...text];
   for (let kept = Math.min(letters.length - 1, 200); kept > 0; kept--) {
@@ -18,7 +21,7 @@ export function shorten(text: string, fits: Fits, head = 0.5): string {
  * empty for fewer than three names, and if it would save too little to be worth explaining.
  */
 export function sharedPrefix(names: readonly string[]): string {
-  const all = new Set(names);
+  const all = new Set(names.map(masked));
   const counts = new Map<string, number>();
   for (const name of all)
     for (const { index } of name.matchAll(/-(?=[a-z])/g)) {
@@ -33,7 +36,7 @@ export function sharedPrefix(names: readonly string[]): string {
 
 /** Shortens a set of names to fit, without `prefix`, so that no two get the same text. Keyed by the full name. */
 export function shortNames(names: readonly string[], fits: Fits, prefix = ''): ReadonlyMap<string, string> {
-  const rest = (name: string): string => (name.startsWith(prefix) ? name.slice(prefix.length) : name);
+  const rest = (name: string): string => masked(name.startsWith(prefix) ? name.slice(prefix.length) : name);
   const all = [...new Set(names)].sort();
   const fit = (name: string): string => {
     // A `namespace/name` has its namespace because the name doesn't tell it apart, so the name goes first.

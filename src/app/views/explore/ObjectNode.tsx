@@ -3,6 +3,7 @@ import { useStore } from 'zustand';
 import { useTexts } from '../../i18n/index.ts';
 import { store } from '../../state/index.ts';
 import type { Box } from './view.ts';
+import { masked } from '../../kit/names/label-mask.ts';
 
 export type ObjectNodeData = Node<{ readonly box: Box }, 'object'>;
 
@@ -22,7 +23,7 @@ export function ObjectNode({ data: { box }, selected }: NodeProps<ObjectNodeData
         {many && ` · ${t('many', { count: box.keys.length })}`}
       </span>
       <span className="object__name" title={box.name}>
-        {shortened(box.name, ROOM)}
+        {shortened(masked(box.name), ROOM)}
       </span>
       <Handle type="source" position={Position.Right} isConnectable={false} />
     </div>

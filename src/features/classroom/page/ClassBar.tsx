@@ -10,6 +10,7 @@ import { returnToClass } from './return-to-class.ts';
 import { ShopsButton, ShopsStatus } from './shops/ShopsButton.tsx';
 import { shopsIn } from './shops/show.ts';
 import { useClassView, useDeckView, usePrivate } from './use-server.ts';
+import { HideNames, useAreNamesHidden } from './wall/names.tsx';
 
 const openDialog = (): void => navigate({ dialog: 'class' });
 
@@ -36,6 +37,7 @@ export function ClassBar({ view }: { readonly view: ClassView }) {
 
 function TeacherBar({ view, isPrivate }: { readonly view: TeacherView; readonly isPrivate: boolean }) {
   const { t } = useTexts('classroom');
+  const hidesNames = useAreNamesHidden() && !isPrivate;
   return (
     <section className="class-bar" aria-label={t('class')}>
       <p>
@@ -43,7 +45,9 @@ function TeacherBar({ view, isPrivate }: { readonly view: TeacherView; readonly 
         <span>{t('connected', { count: view.students.filter(({ connected }) => connected).length })}</span>
         {view.shops && <ShopsStatus shops={view.shops} />}
         {isPrivate && <span>{t('bar.slides')}</span>}
+        {hidesNames && <span>{t('names.hidden')}</span>}
       </p>
+      {hidesNames && <HideNames />}
       {isPrivate && <Button onClick={returnToClass}>{t('bar.shared')}</Button>}
       {(view.shops || !isPrivate) && <ShopsButton view={view} look={view.shops ? 'primary' : 'plain'} />}
       <Button onClick={openDialog}>{t('view.title')}</Button>

@@ -10,6 +10,7 @@ import { serverTag } from '../../../app/ui/server-tags.ts';
 import { classroomTexts } from '../text/index.ts';
 import { classroomState } from './state.ts';
 import { followShops } from './shops/show.ts';
+import { followHiddenNames } from './wall/names.tsx';
 
 const started = new WeakSet<Store>();
 
@@ -22,6 +23,7 @@ export async function startServed(store: Store, feed: ServerFeed): Promise<void>
   applyRole(store, feed);
   const hasClass = serverTag('class') !== undefined;
   if (hasClass) {
+    followHiddenNames(feed);
     showOwnNamespace(store, feed);
     stayPresent(store, feed);
     reportProgress(store, feed, askServer);

@@ -4,9 +4,12 @@ import { createStore } from 'zustand/vanilla';
 import { openApp } from '../../../../tests/harness/app.tsx';
 import { loadTexts } from '../../../app/i18n/index.ts';
 import { store } from '../../../app/state/index.ts';
+import { createServerFeed } from '../../../app/state/activities/server-feed.ts';
 import { classroomTexts } from '../text/index.ts';
 import { ClassDialog } from '../page/ClassDialog.tsx';
 import type { TeacherView } from '../page/JoinCode.tsx';
+import { followHiddenNames, HideNames } from '../page/wall/names.tsx';
+import { Wall } from '../page/wall/Wall.tsx';
 import { withoutNames } from '../page/wall/without-names.ts';
 import { readWork } from '../page/wall/work.ts';
 
@@ -39,6 +42,8 @@ async function startClass(lines: Record<string, string[]>) {
   };
   return { app, view };
 }
+
+followHiddenNames(createServerFeed());
 
 function show(view: TeacherView) {
   const { options, session } = store();
@@ -92,6 +97,8 @@ test('hidden names appear nowhere, and the stage can show one student', async ()
   press('Hide names');
   for (const name of ['Recent activity', /^Student \d+ Stuck/, 'Remove']) {
     press(name);
+    // The mask is applied in a microtask, before the browser paints.
+    await Promise.resolve();
     for (const { innerHTML } of screen.getAllByRole('dialog')) expect(innerHTML).not.toMatch(/zoe|quinn/i);
   }
   press('Cancel');
@@ -101,6 +108,37 @@ test('hidden names appear nowhere, and the stage can show one student', async ()
   press('Show on the stage');
   expect(store().world.filter.namespace).toBe('student-zoe');
   expect(onClose).toHaveBeenCalledOnce();
+});
+
+test("the stage has Class view's numbers instead of hidden names, until they're shown again", async () => {
+  const { app, view } = await startClass({ Zoe: [WEB], Quinnquinnquinnquinn: [WEB] });
+  const { unmount } = show(view);
+  press('Hide names');
+  const aliases = tiles().map(({ textContent }) => `student-#${/\d+/.exec(textContent)![0]}`);
+  unmount();
+  await app.command({ type: 'kubectl', line: '-n student-zoe create service clusterip web --tcp=80' });
+  await app.advanceBy(10_000);
+  const stage = document.getElementById('stage')!;
+  const shown = (): string => stage.innerHTML.replace(/ (?!title|aria-label|data-text)[\w-]+="[^"]*"/g, '');
+  await waitFor(() => expect(shown()).not.toMatch(/zoe|quinn/i));
+  for (const alias of aliases) expect(shown()).toContain(`${alias}/web`);
+  render(<HideNames />);
+  press('Show names');
+  expect(shown()).toContain('student-zoe/web');
+  expect(shown()).not.toContain('student-#');
+});
+
+test.each([30, 32, 36, 40])('%i tiles take five rows, which fit on a 720p projector', async (count) => {
+  await Promise.all([loadTexts(), classroomTexts.load()]);
+  const { container } = render(
+    <Wall>
+      {Array.from({ length: count }, (_, key) => (
+        <li key={key} />
+      ))}
+    </Wall>,
+  );
+  const columns = Number(container.querySelector('ul')!.style.getPropertyValue('--columns'));
+  expect(Math.ceil(count / columns)).toBe(5);
 });
 
 test("a failed node doesn't hide a student's own mistake", async () => {
@@ -120,7 +158,7 @@ test('the QR code stays while students join', async () => {
   expect(screen.getByRole('dialog')).toHaveTextContent('Scan the QR code');
   press('QR code');
   expect(screen.getByRole('dialog')).not.toHaveTextContent('Scan the QR code');
-  expect(screen.getByRole('dialog')).toHaveTextContent('Join code PM3937');
+  expect(screen.getByRole('dialog')).toHaveTextContent(`Join code PM3937 ${location.origin}`);
 });
 
 test.each([

@@ -24,7 +24,6 @@ interface StudentDetailsProps {
 export function StudentDetails({ student, onShown, onRemove, onClose, children }: StudentDetailsProps) {
   const { t } = useTexts('classroom');
   const name = useNames()(student);
-  const isHidden = useAreNamesHidden();
   const canShow = !usePrivate() && canFilter(store());
   const { id, connected, actions } = student;
   return (
@@ -34,16 +33,12 @@ export function StudentDetails({ student, onShown, onRemove, onClose, children }
           <bdi>{name}</bdi>
         </h3>
         <p className="soft">
-          {!isHidden && (
-            <>
-              <code title={t('namespace')}>{id}</code> ·{' '}
-            </>
-          )}
-          {t(connected ? 'roster.connected' : 'roster.away')} · {t('roster.actions', { count: actions })}
+          <code title={t('namespace')}>{id}</code> · {t(connected ? 'roster.connected' : 'roster.away')} ·{' '}
+          {t('roster.actions', { count: actions })}
         </p>
         {canShow && (
           <Button title={t('details.showHint')} onClick={() => (chooseNamespace(store(), id), onShown())}>
-            {t(isHidden ? 'details.showNamed' : 'details.show')}
+            {t('details.show')}
           </Button>
         )}
         <Remove student={student} onRemove={onRemove} />
@@ -89,7 +84,7 @@ function Reasons({ student }: Pick<StudentDetailsProps, 'student'>) {
 function Remove({ student, onRemove }: Pick<StudentDetailsProps, 'student' | 'onRemove'>) {
   const { t } = useTexts('classroom');
   const name = useNames()(student);
-  const text = t(useAreNamesHidden() ? 'remove.unnamed' : 'remove.text', { id: student.id });
+  const text = t('remove.text', { id: student.id });
   const [isAsking, setAsking] = useState(false);
   const cancel = (): void => setAsking(false);
   return (

@@ -4,7 +4,10 @@ import { createStore } from 'zustand/vanilla';
 import type { Student } from '../../../../protocol/index.ts';
 import { useTexts } from '../../../../app/i18n/index.ts';
 import { keep, kept } from '../../../../app/state/index.ts';
+import type { ServerFeed } from '../../../../app/state/activities/server-feed.ts';
+import { labelMask } from '../../../../app/kit/names/label-mask.ts';
 import { Button } from '../../../../app/ui/index.ts';
+import { maskPage } from './mask-page.ts';
 
 /** Holds each student's number, as `id=7&id=12`, and exists only while names are hidden. */
 const KEY = 'kubeglass.hidden-names';
@@ -29,6 +32,25 @@ function numberOf(numbers: URLSearchParams, id: string): string {
 function setHidden(isHidden: boolean): void {
   keep(KEY, isHidden ? '' : undefined);
   aliases.setState({ numbers: isHidden ? new URLSearchParams() : undefined });
+}
+
+/** A student's namespace or user. It may have been cut short with an ellipsis. */
+const STUDENT_ID = /student-[a-z\d][a-z\d-]*…?/g;
+
+/** While names are hidden, shows `student-ana` as `student-#47` on the whole page, and as `#47` in labels. */
+export function followHiddenNames(feed: ServerFeed): void {
+  let stop: (() => void) | undefined;
+  const update = (): void => {
+    const { numbers } = aliases.getState();
+    const aliasOf = (id: string): string => (id.endsWith('…') ? '…' : `#${numberOf(numbers!, id)}`);
+    labelMask.setState({ mask: numbers && ((name) => name.replace(STUDENT_ID, aliasOf)) });
+    stop?.();
+    stop = numbers && maskPage((text) => text.replace(STUDENT_ID, (id) => `student-${aliasOf(id)}`));
+  };
+  aliases.subscribe(update);
+  // Only the teacher has the switch.
+  feed.subscribe(({ class: view }) => view && view.role !== 'teacher' && stop && setHidden(false));
+  update();
 }
 
 export const useAreNamesHidden = (): boolean => useStore(aliases).numbers !== undefined;
@@ -61,5 +83,9 @@ export function useWallOrder<S extends Student>(students: readonly S[]): readonl
 export function HideNames() {
   const { t } = useTexts('classroom');
   const isHidden = useAreNamesHidden();
-  return <Button onClick={() => setHidden(!isHidden)}>{t(isHidden ? 'names.show' : 'names.hide')}</Button>;
+  return (
+    <Button title={t('names.hint')} onClick={() => setHidden(!isHidden)}>
+      {t(isHidden ? 'names.show' : 'names.hide')}
+    </Button>
+  );
 }

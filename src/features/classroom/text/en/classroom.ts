@@ -79,7 +79,13 @@ export const classroom = {
     slide: 'Students see slide {{at}} of {{count}}.',
     stopSlide: 'Stop showing it',
   },
-  names: { hide: 'Hide names', show: 'Show names', alias: 'Student {{number}}' },
+  names: {
+    hide: 'Hide names',
+    show: 'Show names',
+    alias: 'Student {{number}}',
+    hint: "Replaces students' names and namespaces with numbers. The terminal, YAML and exports still show them, and so does anything that a student named after themselves.",
+    hidden: 'Names are hidden, but not in the terminal or in YAML.',
+  },
   roster: {
     label: 'Students',
     title: 'Students ({{online}} of {{count}} connected)',
@@ -136,16 +142,13 @@ export const classroom = {
   details: {
     status: 'Status',
     show: 'Show on the stage',
-    showNamed: 'Show on the stage (reveals the name)',
-    showHint: "The stage shows only this student's namespace, including its name.",
+    showHint: "The stage shows only this student's namespace.",
     close: 'Close the details',
   },
   remove: {
     button: 'Remove',
     title: 'Remove this student?',
     text: 'This deletes the namespace {{id}} and everything in it. To keep them from joining again, also change the code.',
-    unnamed:
-      'This deletes their namespace and everything in it. To keep them from joining again, also change the code.',
     cancel: 'Cancel',
   },
   activity: {

@@ -82,7 +82,13 @@ export const classroom: Translation<typeof english> = {
     slide: '학생들이 슬라이드 {{at}}/{{count}}을(를) 보고 있습니다.',
     stopSlide: '표시 중지',
   },
-  names: { hide: '이름 숨기기', show: '이름 표시', alias: '학생 {{number}}' },
+  names: {
+    hide: '이름 숨기기',
+    show: '이름 표시',
+    alias: '학생 {{number}}',
+    hint: '학생의 이름과 네임스페이스를 번호로 바꿉니다. 터미널, YAML, 내보낸 파일과 학생이 자기 이름을 붙인 오브젝트에는 이름이 그대로 보입니다.',
+    hidden: '이름을 숨겼습니다. 터미널과 YAML에는 보입니다.',
+  },
   roster: {
     label: '학생',
     title: '학생({{count}}명 중 {{online}}명 접속)',
@@ -139,16 +145,13 @@ export const classroom: Translation<typeof english> = {
   details: {
     status: '상태',
     show: '스테이지에서 보기',
-    showNamed: '스테이지에서 보기(이름 공개됨)',
-    showHint: '스테이지에 이 학생의 네임스페이스만 표시합니다. 네임스페이스 이름도 표시됩니다.',
+    showHint: '스테이지에 이 학생의 네임스페이스만 표시합니다.',
     close: '세부 정보 닫기',
   },
   remove: {
     button: '수업에서 내보내기',
     title: '이 학생을 내보낼까요?',
     text: '{{id}} 네임스페이스와 그 안의 모든 리소스가 삭제됩니다. 다시 참여하지 못하게 하려면 코드도 변경하세요.',
-    unnamed:
-      '이 학생의 네임스페이스와 그 안의 모든 리소스가 삭제됩니다. 다시 참여하지 못하게 하려면 코드도 변경하세요.',
     cancel: '취소',
   },
   activity: {
