@@ -52,6 +52,7 @@ function viewerAddress(path: string): string {
   const url = new URL(path, location.href);
   url.protocol = url.protocol.replace('http', 'ws');
   url.hash = '';
+  url.search = 'compact';
   return url.href;
 }
 
@@ -61,7 +62,8 @@ const connect = import.meta.env.DEV ? toWorker : withWatchdog(toWorker);
 const frameCallbacks = { beforeFrame, afterFrame };
 const isCovered = (): boolean => document.getElementById('first-picture') !== null;
 const embed = embedIn(location.search);
-const feed = createServerFeed();
+// In a class, the page asks for frames once it knows that it shows the cluster, and not the activity.
+const feed = createServerFeed(serverTag('class') !== undefined && !embed);
 const toServer: Connect = (listener) => socketPort(viewerAddress(served!), listener);
 const store = createAppStore({
   connect: withFrameTiming(underPicture(connect, isCovered), frameCallbacks, shop),

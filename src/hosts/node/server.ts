@@ -20,7 +20,7 @@ import { listen } from './listen.ts';
 import type { ServeOptions } from './options.ts';
 import { pageRoutes } from './page.ts';
 import type { AccessControl, PluginStorage, ServerHooks, ServerPlugin } from './plugin.ts';
-import { VIEWER_PATH, ViewerHandler } from './viewers/handler.ts';
+import { isViewerUrl, ViewerHandler } from './viewers/handler.ts';
 import { Viewers } from './viewers/viewers.ts';
 
 export interface RunningServer {
@@ -240,9 +240,9 @@ function upgrade(
   const { right } = gate.keeper.admit(incoming);
   if (refusal(host, origin, gate.door) !== undefined) return turnAway(socket, '403 Forbidden');
   const { access } = gate;
-  const denial = access?.refusal(incoming, incoming.url !== VIEWER_PATH);
+  const denial = access?.refusal(incoming, !isViewerUrl(incoming.url));
   if (denial) return turnAway(socket, `${denial.code} ${denial.reason}`);
-  if (incoming.url === VIEWER_PATH) {
+  if (isViewerUrl(incoming.url)) {
     const seat = access?.seatFor(incoming);
     if (access && !seat) return turnAway(socket, '429 Too Many Requests');
     return viewers.upgrade(incoming, socket, head, right !== 'admin' || !mayTouch(incoming), seat);

@@ -14,7 +14,8 @@ interface ServerFacts {
   readonly connection: number;
 }
 
-export const createServerFeed = () => createStore<ServerFacts>()(() => ({ connection: 0 }));
+export const createServerFeed = (skipsFrames = false) =>
+  createStore<ServerFacts>()(() => ({ connection: 0, skipsFrames }));
 export type ServerFeed = ReturnType<typeof createServerFeed>;
 
 /** Wraps a connection to the server so that its class and deck messages go to `feed` instead of the session. */
@@ -22,10 +23,18 @@ export const withServerFeed =
   (connect: Connect, feed: ServerFeed): Connect =>
   (listener) => {
     feed.setState(({ connection }) => ({ connection: connection + 1 }));
+    let hasClass = false;
     const port = connect({
       ...listener,
       message: (message: HostMessage | ClassMessage) => {
-        if (message.type === 'class' || message.type === 'deck') return feed.setState({ [message.type]: message.view });
+        if (message.type === 'deck') return feed.setState({ deck: message.view });
+        if (message.type === 'class') {
+          feed.setState({ class: message.view });
+          // A student gets no frames until the page asks, and the class decides whether it shows the cluster.
+          if (!hasClass) tell();
+          hasClass = true;
+          return;
+        }
         if (message.type === 'reset') feed.setState({ readOnly: message.readOnly === true });
         listener.message(message);
       },

@@ -42,12 +42,15 @@ test("a student's commands run as that student, in their namespace", async () =>
 });
 
 test('terminals, files and Secrets are private', async () => {
+  const [ownCompact, liveCompact] = [await ana.newPage().watch(), await ben.newPage().watch()];
+  await eventually(() => expect(liveCompact.compressed).toBeGreaterThan(0));
   await ana.type('echo made-up-pass > note.txt; kubectl create secret generic mine --from-file=note.txt');
   await teacher.type('echo teacher-only');
   expect(await ana.ask({ about: 'files' })).toContain('made-up-pass');
   const manifest = 'apiVersion: v1\nkind: Secret\nmetadata: {name: mine, namespace: student-ana}\ndata: {note.txt: ""}';
   expect(await ana.ask({ about: 'live', manifest })).toContain(btoa('made-up-pass'));
-  for (const other of [ben, await served.guest().connect()]) {
+  const compact = [liveCompact, await ben.newPage().watch(), await served.guest().watch()];
+  for (const other of [ben, await served.guest().connect(), ...compact]) {
     for (const about of ['files', 'session'] as const) await other.ask({ about });
     await other.ask({ about: 'live', manifest });
     await other.type('cat note.txt; kubectl get secret mine -n student-ana -o yaml');
@@ -56,6 +59,8 @@ test('terminals, files and Secrets are private', async () => {
   }
   const terminals = ana.all('frame').flatMap(({ output }) => output.map(({ terminal }) => terminal));
   expect(new Set(terminals)).toEqual(new Set(['page']));
+  await eventually(() => expect(ownCompact.text).toContain('echo made-up-pass'));
+  for (const { socket } of [ownCompact, ...compact]) socket!.close();
 });
 
 test.each([

@@ -1,4 +1,5 @@
 import { once } from 'node:events';
+import { inflateRawSync } from 'node:zlib';
 import { expect, vi } from 'vitest';
 import { WebSocket } from 'ws';
 import { serveClass } from '../server/classroom.plugin.ts';
@@ -22,6 +23,8 @@ type Message = HostMessage | ClassMessage;
 export class Person {
   /** Everything that the page has received. */
   text = '';
+  /** How many of its messages were compressed. */
+  compressed = 0;
   socket: WebSocket | undefined;
   readonly headers: Record<string, string>;
   private readonly messages: Message[] = [];
@@ -46,11 +49,30 @@ export class Person {
     return { status: response.status, text, body: text.startsWith('{') ? JSON.parse(text) : undefined };
   }
 
-  async connect(): Promise<this> {
-    this.socket = new WebSocket(`${this.url.replace('http', 'ws')}/kubeglass/v1/viewer`, { headers: this.headers });
-    this.socket.on('message', (data: Buffer) => {
-      this.text += data.toString();
-      const message = JSON.parse(data.toString()) as Message;
+  /** Another page of the same person. */
+  newPage(): Person {
+    return new Person(this.url, this.headers);
+  }
+
+  /** Connects as the page does, and asks for frames. */
+  async watch(): Promise<this> {
+    await this.connect('?compact');
+    this.send({ type: 'frames', on: true });
+    return this;
+  }
+
+  async connect(query = ''): Promise<this> {
+    this.socket = new WebSocket(`${this.url.replace('http', 'ws')}/kubeglass/v1/viewer${query}`, {
+      headers: this.headers,
+    });
+    this.socket.on('message', (data: Buffer, isBinary) => {
+      const end = data.indexOf('\n');
+      const text = isBinary
+        ? data.toString('utf8', 0, end) + inflateRawSync(data.subarray(end + 1)).toString()
+        : data.toString();
+      this.compressed += Number(isBinary);
+      this.text += text;
+      const message = JSON.parse(text) as Message;
       this.messages.push(message);
       if (message.type === 'frame') this.send({ type: 'ack', seq: message.seq });
       if ('id' in message) this.replies.get(message.id)?.(message);

@@ -50,7 +50,7 @@ export class Chronicle {
   private outcome = { end: 0, sinceUs: 0 };
   private readonly changes = new Tape<WireChange>(KEPT_CHANGES, (dropped) => this.fold(dropped));
   private readonly fleet = new Tape<FleetBlock>(2_000);
-  private readonly messages = new Tape<MessageRecord>(400);
+  private readonly messages = new Tape<MessageRecord>(800);
   private readonly fates = new Tape<Fate>(2_000);
   private readonly rates = new Tape<LinkRate>(1_000);
   private readonly marks = new Tape<MarkRecord>(10_000);
@@ -129,11 +129,11 @@ export class Chronicle {
     );
   }
 
-  /** Reads the next entries and advances `place` past them. */
-  read(place: ChroniclePlace): Passage {
+  /** Reads the next entries, with at most `maxChanges` of the history, and advances `place` past them. */
+  read(place: ChroniclePlace, maxChanges = MAX_CHANGES): Passage {
     const start = place.changes < 0 ? this.wholeWorld() : [];
     const from = Math.max(place.changes, this.changes.first);
-    const changes = this.changes.read(from, MAX_CHANGES);
+    const changes = this.changes.read(from, maxChanges);
     const fleet = this.fleet.read(place.fleet);
     const sinceUs = Math.max(
       place.changes < 0 ? this.worldAtUs : 0,

@@ -1,13 +1,17 @@
 import { type Frame, type OutputRecord, plainColumns } from '../../../protocol/index.ts';
 import { hasSecrets } from '../auth/secret-access.ts';
 import type { ServerHost } from '../server-host.ts';
-import type { ChroniclePlace } from './chronicle.ts';
+import type { ChroniclePlace, Passage } from './chronicle.ts';
 import { redactObservation, withProjectableCommands } from './redact.ts';
 
 /** A serialized frame without its sequence number, which differs for each viewer. */
-interface SharedFrame {
+export interface SharedFrame {
   /** What follows `{"type":"frame","seq":N,`. */
   readonly rest: Buffer;
+  /** Whether `rest` is compressed with raw DEFLATE. */
+  readonly isDeflated?: boolean;
+  /** The frame's `sinceUs`, or 0 if it has none. */
+  readonly earliestUs: number;
   /** In a class, the terminal output, which `rest` leaves out because each page gets only its own. */
   readonly output: readonly OutputRecord[];
   readonly nowUs: number;
@@ -21,15 +25,17 @@ interface SharedFrame {
  * Larger frames are expensive to serialize, so they stay cached even though that delays the newest changes by a frame.
  */
 const LARGE_BYTES = 32 * 1024;
-const KEPT_MS = 2_000;
+export const KEPT_MS = 2_000;
 
 /**
  * Caches serialized frames for the viewers of one host. Viewers at the same position, such as a class that opens the
  * page together, share the same bytes.
  */
 export class Frames {
-  private readonly serverHost: ServerHost;
-  private readonly written = new Map<string, { readonly frame: SharedFrame; readonly atMs: number }>();
+  /** A viewer gets at most one frame for each value. */
+  step = 0;
+  protected readonly serverHost: ServerHost;
+  protected readonly written = new Map<string, { readonly frame: SharedFrame; readonly atMs: number }>();
   private readonly isClass: boolean;
 
   constructor(serverHost: ServerHost, isClass = false) {
@@ -49,6 +55,7 @@ export class Frames {
 
   /** Call this on each turn. Only large, recent frames stay cached. */
   turn(): void {
+    this.step++;
     const oldestMs = performance.now() - KEPT_MS;
     for (const [key, { frame, atMs }] of this.written)
       if (frame.rest.length < LARGE_BYTES || atMs < oldestMs) this.written.delete(key);
@@ -68,11 +75,16 @@ export class Frames {
     return frame;
   }
 
-  private write(place: ChroniclePlace | undefined, redacted: boolean): SharedFrame {
+  /** Reads the contents of a frame, and advances `place` past them. */
+  protected read(place: ChroniclePlace): Passage {
+    return this.serverHost.chronicle.read(place);
+  }
+
+  protected write(place: ChroniclePlace | undefined, redacted: boolean): SharedFrame {
     const { branch, chronicle, clockState: clock, run } = this.serverHost;
     const { cluster, observer } = run;
     const next = { ...(place ?? chronicle.beginning()) };
-    const { more, ...passage } = chronicle.read(next);
+    const { more, ...passage } = this.read(next);
     // A new viewer of a large cluster gets its full state.
     const fleet = place === undefined ? observer.wholeFleet() : passage.fleet;
     const visible = redacted ? redactObservation(passage) : passage;
@@ -88,6 +100,7 @@ export class Frames {
     };
     const shared = this.isClass ? { ...frame, output: undefined } : frame;
     const rest = Buffer.from(JSON.stringify(shared, fleet && plainColumns).slice(1));
-    return { rest, output: this.isClass ? passage.output : [], nowUs: cluster.nowUs, clock: this.clock, next };
+    const output = this.isClass ? passage.output : [];
+    return { rest, output, earliestUs: passage.sinceUs ?? 0, nowUs: cluster.nowUs, clock: this.clock, next };
   }
 }

@@ -1,13 +1,17 @@
 import type { IncomingMessage } from 'node:http';
 import type { Duplex } from 'node:stream';
+import { deflateRawSync } from 'node:zlib';
 import { type WebSocket, WebSocketServer } from 'ws';
 import { parseViewerMessage } from '../../../protocol/index.ts';
 import { Budget } from '../budget.ts';
 import type { Seat } from '../plugin.ts';
+import { MIN_DEFLATED_BYTES } from './compact-frames.ts';
 import type { Viewer, ViewerWire } from './viewer.ts';
 import type { Viewers } from './viewers.ts';
 
 export const VIEWER_PATH = '/kubeglass/v1/viewer';
+const COMPACT_PATH = `${VIEWER_PATH}?compact`;
+export const isViewerUrl = (url: string | undefined): boolean => url === VIEWER_PATH || url === COMPACT_PATH;
 /** The largest message that a page sends is a session file. */
 const MAX_FRAME_BYTES = 32 * 1024 * 1024;
 /**
@@ -33,7 +37,9 @@ export class ViewerHandler {
   /** Upgrades a connection to a WebSocket. A `readOnly` viewer can't change the cluster. */
   upgrade(incoming: IncomingMessage, socket: Duplex, head: Buffer, readOnly: boolean, seat?: Seat): void {
     const server = seat?.allowance ? this.limitedServer : this.server;
-    server.handleUpgrade(incoming, socket, head, (client) => this.welcome(client, readOnly, seat));
+    // The teacher's page always gets the whole history.
+    const isCompact = incoming.url === COMPACT_PATH && seat?.allowance !== undefined;
+    server.handleUpgrade(incoming, socket, head, (client) => this.welcome(client, readOnly, seat, isCompact));
   }
 
   close(): void {
@@ -47,8 +53,8 @@ export class ViewerHandler {
     return [...this.server.clients, ...this.limitedServer.clients];
   }
 
-  private welcome(client: WebSocket, readOnly: boolean, seat: Seat | undefined): void {
-    const viewer = this.viewers.add(wireOf(client), readOnly, seat);
+  private welcome(client: WebSocket, readOnly: boolean, seat: Seat | undefined, isCompact: boolean): void {
+    const viewer = this.viewers.add(wireOf(client, isCompact), readOnly, seat, isCompact);
     client.on('error', () => client.terminate());
     client.on('pong', () => this.silent.delete(client));
     client.once('close', () => {
@@ -93,16 +99,21 @@ function read(text: string): unknown {
   }
 }
 
-const wireOf = (client: WebSocket): ViewerWire => ({
+/** A binary message is the start of the JSON, which may be empty, a newline, and the rest as raw DEFLATE. */
+const wireOf = (client: WebSocket, isCompact: boolean): ViewerWire => ({
   send: (message) => {
-    if (client.readyState === client.OPEN) client.send(JSON.stringify(message));
+    if (client.readyState !== client.OPEN) return;
+    const text = JSON.stringify(message);
+    const isDeflated = isCompact && text.length >= MIN_DEFLATED_BYTES;
+    client.send(isDeflated ? Buffer.concat([Buffer.from('\n'), deflateRawSync(text)]) : text);
   },
   close: (reason) => client.close(1008, reason),
   // Send two fragments, so that the shared bytes aren't copied for each page.
-  sendFrame: (seq, rest, output) => {
+  sendFrame: (seq, rest, output, isDeflated = false) => {
     if (client.readyState !== client.OPEN) return;
-    client.send(`{"type":"frame","seq":${seq},${output ? `"output":${JSON.stringify(output)},` : ''}`, { fin: false });
-    client.send(rest, { binary: false });
+    const head = `{"type":"frame","seq":${seq},${output ? `"output":${JSON.stringify(output)},` : ''}`;
+    client.send(isDeflated ? `${head}\n` : head, { fin: false, binary: isDeflated });
+    client.send(rest, { binary: isDeflated });
   },
   get waitingBytes() {
     return client.bufferedAmount;

@@ -9,7 +9,7 @@ export interface ViewerWire {
   send(message: HostMessage | ClassMessage): void;
   close(reason: string): void;
   /** Sends a frame, given its sequence number and the bytes that follow it. `output` is added if they have none. */
-  sendFrame(seq: number, rest: Buffer, output?: readonly OutputRecord[]): void;
+  sendFrame(seq: number, rest: Buffer, output?: readonly OutputRecord[], isDeflated?: boolean): void;
   /** Bytes that are queued but not yet transmitted. */
   readonly waitingBytes: number;
 }
@@ -33,6 +33,10 @@ export class Viewer implements ConnectedPage {
   /** The `clock` value of the last frame sent. */
   private clock = '';
   private nowUs = 0;
+  /** The page's history is complete only from this time. */
+  private earliestUs = 0;
+  /** The `step` in which the last frame was sent. */
+  private step = -1;
   /** The parts of a large cluster that the page wants in full detail. */
   looksAt: DetailKeys = [];
   /** False while the page doesn't draw the cluster. It catches up afterward. */
@@ -62,13 +66,15 @@ export class Viewer implements ConnectedPage {
     if (seq <= this.seq) this.acked = Math.max(this.acked, seq);
   }
 
-  /** Call this when the run is replaced. With `place`, the page keeps its history up to that position. */
+  /** Call this when the run is replaced. With `place`, the page keeps its history up to that position, if it has it. */
   reset(place: ChroniclePlace | undefined): void {
-    this.place = place;
+    const keepsPast = place !== undefined && this.place !== undefined && this.earliestUs <= this.serverHost.nowUs;
+    this.place = keepsPast ? place : undefined;
+    if (!keepsPast) this.earliestUs = 0;
     this.acked = this.seq;
     this.clock = '';
     this.nowUs = 0;
-    this.tellReset(place !== undefined);
+    this.tellReset(keepsPast);
   }
 
   /** Sends the next frame if there is anything new and the page is ready for it. */
@@ -76,11 +82,13 @@ export class Viewer implements ConnectedPage {
     if (!this.wantsFrames || this.acked < this.seq || this.wire.waitingBytes > MAX_WAITING_BYTES) return;
     const { place, frames } = this;
     const { chronicle } = this.serverHost;
+    if (this.step === frames.step) return;
     if (place !== undefined && chronicle.isBehind(place)) return this.reset(undefined);
     if (place !== undefined && frames.clock === this.clock && chronicle.isAtEnd(place)) return;
-    const { rest, output, clock, nowUs, next } = frames.after(place, this.nowUs, this.readOnly);
-    Object.assign(this, { clock, nowUs, place: next });
-    this.wire.sendFrame(++this.seq, rest, this.seat?.ownOutput(output));
+    const { rest, isDeflated, output, clock, earliestUs, nowUs, next } = frames.after(place, this.nowUs, this.readOnly);
+    Object.assign(this, { clock, nowUs, place: next, step: frames.step });
+    this.earliestUs = Math.max(this.earliestUs, earliestUs);
+    this.wire.sendFrame(++this.seq, rest, this.seat?.ownOutput(output), isDeflated);
   }
 
   private tellReset(keepsPast: boolean): void {

@@ -1,7 +1,8 @@
-import { afterAll, beforeEach, expect, test } from 'vitest';
+import { afterAll, beforeEach, expect, onTestFinished, test, vi } from 'vitest';
 import type { Frame, HostMessage } from '../../../protocol/index.ts';
 import { ServerHost } from '../server-host.ts';
 import { parseServeOptions } from '../options.ts';
+import { CompactFrames } from './compact-frames.ts';
 import { Frames } from './frames.ts';
 import type { Viewer, ViewerWire } from './viewer.ts';
 import { Viewers } from './viewers.ts';
@@ -82,4 +83,24 @@ test('bytes that were written for others are no good for whoever has seen a late
   expect(frames.after(undefined, serverHost.nowUs).nowUs).toBe(serverHost.nowUs);
   frames.forget();
   expect(frames.after(undefined, 0)).not.toBe(first);
+});
+
+test('a compact frame is compressed once per step, and a large one delays the next step', () => {
+  const clock = vi.spyOn(performance, 'now').mockReturnValue(1_000);
+  onTestFinished(() => clock.mockRestore());
+  const frames = new CompactFrames(serverHost, true);
+  frames.turn();
+  const { next, nowUs } = frames.after(undefined, 0);
+  serverHost.run.cluster.runUntil(serverHost.nowUs + 30_000_000);
+  serverHost.observe();
+  const frame = frames.after(next, nowUs);
+  frames.turn();
+  expect([frames.step, frame.isDeflated]).toEqual([1, true]);
+  expect(frames.after({ ...next }, nowUs)).toBe(frame);
+  clock.mockReturnValue(1_200);
+  frames.turn();
+  expect(frames.after(next, nowUs)).not.toBe(frame);
+  frames.hurry();
+  frames.turn();
+  expect(frames.step).toBe(3);
 });

@@ -11,6 +11,7 @@ import type { RunningSession } from '../../../simulation/cluster/running-session
 import { hasSecrets } from '../auth/secret-access.ts';
 import type { Seat, ServerHooks } from '../plugin.ts';
 import type { ServerHost } from '../server-host.ts';
+import { CompactFrames } from './compact-frames.ts';
 import { Frames } from './frames.ts';
 import { redactedAnswer } from './redact.ts';
 import { Viewer, type ViewerWire } from './viewer.ts';
@@ -24,6 +25,7 @@ export class Viewers {
   private readonly viewers = new Set<Viewer>();
   private readonly serverHost: ServerHost;
   private readonly frames: Frames;
+  private readonly compactFrames: CompactFrames;
   private readonly hooks: readonly ServerHooks[];
 
   constructor(serverHost: ServerHost, hooks: readonly ServerHooks[] = []) {
@@ -33,9 +35,11 @@ export class Viewers {
       serverHost,
       hooks.some(({ access }) => access),
     );
+    this.compactFrames = new CompactFrames(serverHost, true);
     serverHost.onTurn = () => this.turn();
     serverHost.onReset = (keepsPast, place) => {
       this.frames.forget();
+      this.compactFrames.forget();
       for (const viewer of this.viewers) viewer.reset(keepsPast && viewer.wantsFrames ? place : undefined);
       this.look();
       for (const one of hooks) one.onReset?.();
@@ -56,9 +60,13 @@ export class Viewers {
     return this.viewers.size;
   }
 
-  /** Adds a page that has connected. A `readOnly` page can't change the cluster. */
-  add(wire: ViewerWire, readOnly = false, seat?: Seat): Viewer {
-    const viewer = new Viewer(this.serverHost, this.frames, wire, readOnly, seat);
+  /**
+   * Adds a page that has connected. A `readOnly` page can't change the cluster. A page that `isCompact` must be in a
+   * class. It gets compact frames, and none until it asks.
+   */
+  add(wire: ViewerWire, readOnly = false, seat?: Seat, isCompact = false): Viewer {
+    const viewer = new Viewer(this.serverHost, isCompact ? this.compactFrames : this.frames, wire, readOnly, seat);
+    viewer.wantsFrames = !isCompact;
     this.viewers.add(viewer);
     for (const one of this.hooks) one.onConnect?.(viewer);
     return viewer;
@@ -98,6 +106,7 @@ export class Viewers {
     for (const one of this.hooks) one.onTurn?.();
     const endMs = performance.now() + BUDGET_MS;
     this.frames.turn();
+    this.compactFrames.turn();
     for (const viewer of [...this.viewers]) {
       if (performance.now() > endMs) return;
       this.viewers.delete(viewer);
@@ -139,6 +148,8 @@ export class Viewers {
     void this.serverHost.execute(admitted).then((result) => {
       viewer.seat?.onResult(admitted, result);
       viewer.send({ type: 'result', id, result });
+      // A terminal's output comes with the next frame.
+      if (admitted.type === 'terminal') this.compactFrames.hurry();
     });
   }
 
