@@ -2,10 +2,12 @@
 import { type ChildProcess, fork } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdtempSync, rmSync } from 'node:fs';
+import type { IncomingMessage } from 'node:http';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { pathToFileURL } from 'node:url';
+import { inflateRawSync } from 'node:zlib';
 import { WebSocket } from 'ws';
 import type { HostMessage } from '../../../protocol/index.ts';
 import type { ServerUsage } from './benchmark-server.ts';
@@ -17,6 +19,10 @@ const ROUND_MS = 10_000;
 const TOKEN = 'benchmark';
 const AS_TEACHER = { authorization: `Bearer ${TOKEN}` };
 const SHOPS = 30;
+/** A message that begins with this byte is compressed as a whole. */
+const NEWLINE = 10;
+/** What a page receives in this time counts as opening it. */
+const OPENING_MS = 2_000;
 const LINES = ['kubectl create deployment web --image=nginx', 'kubectl get pods', 'kubectl get deployment web -o yaml'];
 
 interface Server {
@@ -43,36 +49,56 @@ async function usageOf({ process }: Server): Promise<ServerUsage> {
 
 interface Page {
   readonly socket: WebSocket;
+  /** All bytes that the socket has received, from the handshake on. */
+  readonly bytes: () => number;
   /** Runs a line in the student's terminal. */
   readonly type: (line: string) => Promise<void>;
 }
 
-/** Joins, connects and waits for the first frame. */
-async function joinClass({ url, code }: Server, name: string): Promise<Page> {
+/** Joins, and returns the student's cookie. */
+async function joinClass({ url, code }: Server, name: string): Promise<string> {
   const response = await fetch(`${url}/kubeglass/v1/class/join`, {
     method: 'POST',
     headers: { 'content-type': 'application/json' },
     body: JSON.stringify({ code, name }),
   });
   if (!response.ok) throw new Error(`${name} couldn't join: ${await response.text()}`);
-  const headers = { cookie: response.headers.get('set-cookie')!.split(';')[0]! };
-  const socket = new WebSocket(`${url.replace('http', 'ws')}/kubeglass/v1/viewer`, { headers });
-  socket.on('message', (data: Buffer) => {
+  return response.headers.get('set-cookie')!.split(';')[0]!;
+}
+
+/** Connects as the page does, and waits for the first frame if it shows the stage, or else for the class. */
+async function openPage({ url }: Server, cookie: string, showsStage: boolean): Promise<Page> {
+  const socket = new WebSocket(`${url.replace('http', 'ws')}/kubeglass/v1/viewer?compact`, { headers: { cookie } });
+  let response: IncomingMessage;
+  socket.once('upgrade', (upgraded) => (response = upgraded));
+  socket.once('kubeglass-class', () => socket.send(JSON.stringify({ type: 'frames', on: showsStage })));
+  socket.on('message', (received: Buffer) => {
+    const data = received[0] === NEWLINE ? inflateRawSync(received.subarray(1)) : received;
     // Parsing every frame for 100 pages would measure this process instead of the server.
     const [, kind, seq] = /^\{"type":"(\w+)"(?:,"seq":(\d+))?/.exec(data.toString('latin1', 0, 40)) ?? [];
     if (kind === 'frame') socket.send(`{"type":"ack","seq":${seq}}`);
     socket.emit(`kubeglass-${kind}`, data);
   });
   socket.on('error', () => undefined);
-  await once(socket, 'kubeglass-frame');
+  await once(socket, showsStage ? 'kubeglass-frame' : 'kubeglass-class');
   const type = async (line: string): Promise<void> => {
     const command = { type: 'terminal', terminal: 'page', input: `${line}\n` };
     socket.send(JSON.stringify({ type: 'command', id: 1, command }));
     const [data] = (await once(socket, 'kubeglass-result')) as [Buffer];
     const { result } = JSON.parse(data.toString()) as Extract<HostMessage, { type: 'result' }>;
-    if (result.exitCode !== 0) throw new Error(`${name}: ${line}: ${result.stderr}`);
+    if (result.exitCode !== 0) throw new Error(`${line}: ${result.stderr}`);
   };
-  return { socket, type };
+  return { socket, type, bytes: () => response.socket.bytesRead };
+}
+
+/** Asks once a second for the users' recent requests, as the stage does to draw them. */
+function followRequests(socket: WebSocket, fromMs: number): void {
+  let seconds = 0;
+  const timer = setInterval(() => {
+    const topic = `recent/${Math.round(fromMs + ++seconds * 1_000) * 1_000}`;
+    socket.send(JSON.stringify({ type: 'ask', id: 2, question: { about: 'details', actor: 'users/traffic', topic } }));
+  }, 1_000);
+  socket.once('close', () => clearInterval(timer));
 }
 
 /** Starts `work` once for each student during one round, and returns the durations in ms. */
@@ -99,7 +125,9 @@ async function measure(program: string, flags: readonly string[]): Promise<Figur
   try {
     const [before, startMs] = [await usageOf(server), performance.now()];
     const pages: Page[] = [];
-    const joins = await round(async (at) => (pages[at] = await joinClass(server, `Student ${at + 1}`)));
+    const joins = await round(
+      async (at) => (pages[at] = await openPage(server, await joinClass(server, `Student ${at + 1}`), true)),
+    );
     const commands: number[] = [];
     for (const line of LINES) commands.push(...(await round((at) => pages[at]!.type(line))));
     const { cpuMs, peakMiB } = await usageOf(server);
@@ -125,22 +153,27 @@ async function shops(program: string, flags: readonly string[]): Promise<Figure[
     return (await response.json()) as { virtualTimeMs: number };
   };
   try {
-    const pages = await Promise.all(Array.from({ length: SHOPS }, (_, at) => joinClass(server, `Student ${at + 1}`)));
-    let bytes = 0;
-    pages[0]!.socket.on('message', (data: Buffer) => (bytes += data.length));
+    const cookies = await Promise.all(Array.from({ length: SHOPS }, (_, at) => joinClass(server, `Student ${at + 1}`)));
+    await post('class/shops/start', { round: 'load' });
+    const pages = await Promise.all(cookies.map((cookie) => openPage(server, cookie, false)));
+    const { bytes } = pages[0]!;
     const sample = async () => ({
       ...(await usageOf(server)),
       ...(await post('clock', { speed: 1 })),
-      bytes,
+      bytes: bytes(),
       ms: performance.now(),
     });
-    await post('class/shops/start', { round: 'load' });
     await Promise.all(pages.slice(SHOPS / 2).map(({ type }) => type('kubectl scale deployment shop --replicas=4')));
     await post('class/shops/fail');
     const figures: Figure[] = [];
     for (const on of [false, true]) {
+      const bytesBefore = on ? bytes() : 0;
       for (const { socket } of pages) socket.send(JSON.stringify({ type: 'frames', on }));
-      const [from, to] = [await delay(ROUND_MS).then(sample), await delay(3 * ROUND_MS).then(sample)];
+      const { virtualTimeMs } = await sample();
+      if (on) for (const { socket } of pages) followRequests(socket, virtualTimeMs);
+      await delay(OPENING_MS);
+      const opening = figure('… data to open each page', (bytes() - bytesBefore) / 1000, 'KB');
+      const [from, to] = [await delay(ROUND_MS - OPENING_MS).then(sample), await delay(3 * ROUND_MS).then(sample)];
       const perMs = (key: keyof typeof from): number => (to[key] - from[key]) / (to.ms - from.ms);
       figures.push(
         {
@@ -148,7 +181,8 @@ async function shops(program: string, flags: readonly string[]): Promise<Figure[
           target: '1',
         },
         { ...figure('… server CPU', 100 * perMs('cpuMs'), '% of a core'), target: '≤ 100' },
-        figure('… data for each page', perMs('bytes'), 'KB/s'),
+        { ...opening, target: on ? '' : '< 200' },
+        { ...figure('… data for each page after that', perMs('bytes'), 'KB/s'), target: '< 50' },
       );
     }
     return figures;
