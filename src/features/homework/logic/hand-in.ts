@@ -188,9 +188,10 @@ function readJson(json: string): ReadHandIn[] {
   const set = readAs(handInSet, 'hand-in-set', data);
   if (!set.ok) return [set.problem.reason === 'notHandIn' ? readAs(handIn, 'hand-in', data) : set];
   const { title, lessons, date, handIns } = set.value;
+  const named = { title, lessons };
   return handIns.map((one) => {
     const read = readAs(handIn, 'hand-in', one);
-    return read.ok ? { ok: true, value: { date, ...read.value }, set: { title, lessons } } : read;
+    return read.ok ? { ok: true, value: { date, ...read.value }, set: named } : read;
   });
 }
 

@@ -36,7 +36,11 @@ interface ResultsProps {
 /** The teacher's table for one lesson. A name opens that student's replay. */
 export function Results({ entries, lesson }: ResultsProps) {
   const language = useLanguage();
-  const rows = useMemo(() => byName(entries), [entries]);
+  // Without an original, nothing tells the lessons of a set apart.
+  const rows = useMemo(
+    () => byName(entries.filter(({ set }, at) => lesson || !set || set !== entries[at - 1]?.set)),
+    [entries, lesson],
+  );
   const remarks = useMemo(() => (lesson ? remarksOf(lesson, rows, language) : []), [lesson, rows, language]);
   const columns = lesson?.graded ? GRADED_COLUMNS : COLUMNS;
   return (

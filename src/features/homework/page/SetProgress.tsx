@@ -1,7 +1,7 @@
 import { useMemo } from 'react';
 import { useLanguage, useTexts } from '../../../app/i18n/index.ts';
 import { navigate, store } from '../../../app/state/index.ts';
-import { Button, Glyph } from '../../../app/ui/index.ts';
+import { Button } from '../../../app/ui/index.ts';
 import { textIn } from '../../lesson/page/index.ts';
 import { sumOf } from '../logic/score.ts';
 import { type Assigned, titleOf } from './assigned.ts';
@@ -45,11 +45,16 @@ export function SetProgress({ assigned, name }: SetProps) {
             <button type="button" className="link" onClick={() => open(standing)}>
               {textIn(standing.lesson, language).title}
             </button>
-            {standing.isAtEnd && <Glyph tone="ok" />}
             {standing.homework && (
               <small>
-                {!standing.isAtEnd && `${t('work.atStep', { step: standing.homework.work.visits.length })} · `}
-                {scoreText(standing.score)}
+                {[
+                  standing.isAtEnd
+                    ? t('set.finished')
+                    : t('work.atStep', { step: standing.homework.work.visits.length }),
+                  scoreText(standing.score),
+                ]
+                  .filter(Boolean)
+                  .join(' · ')}
               </small>
             )}
           </li>

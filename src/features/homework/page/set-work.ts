@@ -34,7 +34,7 @@ export interface Standing extends Original {
   /** Undefined until they have left the first step or answered it. */
   readonly homework: Homework | undefined;
   readonly score: LessonScore;
-  /** Whether they have reached the ending, even if they skipped a goal. */
+  /** Whether they have reached the ending. */
   readonly isAtEnd: boolean;
 }
 

@@ -2,7 +2,7 @@ import { fireEvent, screen, within } from '@testing-library/react';
 import { expect, test } from 'vitest';
 import { type App, openApp } from '../../../../tests/harness/app.tsx';
 import { download } from '../../../../tests/harness/app/download.ts';
-import { click, fill, find, press, shows } from '../../../../tests/harness/app/find.ts';
+import { click, find, press, shows } from '../../../../tests/harness/app/find.ts';
 import { builtInLesson, webLesson } from '../../../../tests/harness/lessons.ts';
 import { pressInLesson } from '../../lesson/tests/lesson-page.ts';
 
@@ -13,6 +13,9 @@ const lessonFile = (id: string): string =>
 
 const linkIn = async (field: string): Promise<string> =>
   new URL(((await find('textbox', field)) as HTMLInputElement).value).hash;
+
+const fill = async (name: string, value: string): Promise<void> =>
+  void fireEvent.change(await find('textbox', name), { target: { value } });
 
 async function drop(texts: Readonly<Record<string, string>>): Promise<void> {
   const files = Object.entries(texts).map(([name, text]) => new File([text], name));
@@ -37,7 +40,7 @@ async function openHandOut(): Promise<App> {
 const pressInDialog = async (name: string): Promise<void> => press(name, await screen.findByRole('dialog'));
 
 async function start(name: string): Promise<void> {
-  await fill('textbox', 'Your name', name);
+  await fill('Your name', name);
   await pressInDialog('Start');
   await find('button', /^Lesson 1 of/);
 }
@@ -47,7 +50,7 @@ test("a set of the teacher's lessons goes from one link to one row", async () =>
   await drop({ 'a.md': lessonFile('a'), 'copy.md': `${lessonFile('a')}\nMore text` });
   await shows('copy.md has the same ID as another of the lessons.');
   await drop({ 'a.md': lessonFile('a'), 'b.md': lessonFile('b') });
-  await fill('textbox', 'Title', 'Week 2, & more');
+  await fill('Title', 'Week 2, & more');
   const [link, set] = [await linkIn('Homework link'), await download('Download the homework file')];
 
   await openElsewhere(app, link);

@@ -108,6 +108,7 @@ export const homework = {
     position: 'Lesson {{number}} of {{total}}',
     atEnd: 'You reached the end of this lesson. Select **Continue** to see what is left, or to hand in.',
     next: 'Continue',
+    finished: 'Finished',
     start: 'Start lesson {{number}}',
     continue: 'Continue lesson {{number}}',
     left_one: "One lesson isn't finished.",

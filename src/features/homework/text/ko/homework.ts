@@ -102,6 +102,7 @@ export const homework: Translation<typeof english> = {
     position: '레슨 {{number}}/{{total}}',
     atEnd: '이 레슨을 끝까지 진행했습니다. 남은 레슨을 보거나 제출하려면 **계속** 버튼을 선택하세요.',
     next: '계속',
+    finished: '완료',
     start: '레슨 {{number}} 시작',
     continue: '레슨 {{number}} 계속',
     left_one: '끝내지 않은 레슨이 1개 있습니다.',

@@ -15,7 +15,7 @@ export const runningOrder = {
     activity: 'In “Who acts next?”, students name each component in a chain of events, on their own phones.',
     activityClass: 'Each student prepares a shop, and you break the cluster in three rounds.',
     recap: 'The class votes on questions that apply the lecture to new cases.',
-    homework: 'Send a lesson as a link or a file, and grade the hand-ins in this browser.',
+    homework: 'Send lessons as a link or a file, and grade the hand-ins in this browser.',
   },
   showCode: 'Show the QR code',
   present: { lecture: 'Present the lecture', recap: 'Present the recap' },
