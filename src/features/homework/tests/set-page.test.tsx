@@ -5,6 +5,7 @@ import { download } from '../../../../tests/harness/app/download.ts';
 import { click, find, press, shows } from '../../../../tests/harness/app/find.ts';
 import { builtInLesson, webLesson } from '../../../../tests/harness/lessons.ts';
 import { pressInLesson } from '../../lesson/tests/lesson-page.ts';
+import { grader } from '../page/page-grader.ts';
 
 const lessonFile = (id: string): string =>
   webLesson(['Read'], [`Create ${id}`, `check: [{get: cm/${id}}]\nsolution: kubectl create cm ${id}`])
@@ -24,6 +25,7 @@ async function drop(texts: Readonly<Record<string, string>>): Promise<void> {
 
 async function openElsewhere(app: App, hash: string): Promise<void> {
   app.close();
+  grader.clear();
   localStorage.clear();
   sessionStorage.clear();
   await app.load(hash);
