@@ -39,7 +39,9 @@ function lessonAt(path: string): Lesson {
   const problem = lesson.problems[0]!;
   if (problem.reason === 'isTranslation')
     throw new Error(`${path} is a translation; give the lesson that it translates`);
-  throw new Error(`the first file must be the lesson, but ${path}:${problem.line}: ${problemMessage(problem)}`);
+  throw new Error(
+    `the first file must be the lesson or a set's homework file, but ${path}:${problem.line}: ${problemMessage(problem)}`,
+  );
 }
 
 /** The lessons in a set's file. */
@@ -135,8 +137,8 @@ export const command: Command = async (argv, context) => {
   const rows = await rowsOf(job, context);
   const failed = rows.filter(({ grade }) => !grade || isUnconfirmed(grade)).length;
   const table = lessons.length > 1 ? setTableOf(lessons, rows, language) : tableOf(lessons[0]!, rows, language);
-  const unit = lessons.length > 1 ? 'Lessons handed in: ' : '';
-  console.log(`${table.join('\n')}\n\n${unit}${rows.length - failed} graded, ${failed} not graded`);
+  const unit = lessons.length > 1 ? ` lesson${rows.length - failed === 1 ? '' : 's'}` : '';
+  console.log(`${table.join('\n')}\n\n${rows.length - failed}${unit} graded, ${failed} not graded`);
   if (rows.some(({ problem }) => problem?.reason === 'timeout'))
     console.log('To allow more time, use --timeout SECONDS.');
   try {

@@ -28,6 +28,7 @@ interface ReportTexts {
     readonly lessonColumns: (lesson: string, tasks: number, questions: number) => readonly string[];
     readonly about: (lessons: readonly number[], sentence: string) => string;
     readonly missing: string;
+    readonly other: (source: string) => string;
     readonly several: (count: number) => string;
   };
 }
@@ -119,7 +120,8 @@ const en: ReportTexts = {
     ],
     about: (lessons, sentence) => `${lessons.length === 1 ? 'Lesson' : 'Lessons'} ${lessons.join(', ')}: ${sentence}`,
     missing: 'No work.',
-    several: (count) => `${count} hand-ins have this name. The latest one for each lesson counts.`,
+    other: (source) => `${source} has work on other lessons, which isn't counted here.`,
+    several: (count) => `${count} hand-ins have this name. The best one for each lesson counts.`,
   },
 };
 
@@ -209,7 +211,8 @@ const ko: ReportTexts = {
     ],
     about: (lessons, sentence) => `레슨 ${lessons.join(', ')}: ${sentence}`,
     missing: '작업 내용이 없습니다.',
-    several: (count) => `이 이름의 제출물이 ${count}개입니다. 레슨마다 가장 최근 것을 반영합니다.`,
+    other: (source) => `${source}에 있는 다른 레슨의 작업은 여기에 반영하지 않았습니다.`,
+    several: (count) => `이 이름의 제출물이 ${count}개입니다. 레슨마다 결과가 가장 좋은 것을 반영합니다.`,
   },
 };
 

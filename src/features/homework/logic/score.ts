@@ -3,8 +3,19 @@ import type { Grade, Score } from './result.ts';
 
 export type LessonScore = Pick<Grade, 'steps' | 'tasks' | 'answers'>;
 
-/** What a student did in a lesson of which they passed the first `passed` steps. `answers` is by step ID. */
-export function scoreOf({ steps }: Lesson, passed: number, answers: Readonly<Record<string, number>>): LessonScore {
+/** The index of the chosen answer, by step ID. */
+type Answers = Readonly<Record<string, number>>;
+
+const isQuestion = (step: Step): boolean => isScored(step) && step.choices!.some(({ correct }) => correct);
+
+/** Undefined if the step has no question that counts, or if it wasn't answered. */
+export function isRight(step: Step, answers: Answers): boolean | undefined {
+  const choice = isQuestion(step) ? step.choices![entryOf(answers, step.id) ?? -1] : undefined;
+  return choice && choice.correct === true;
+}
+
+/** What a student did in a lesson of which they passed the first `passed` steps. */
+export function scoreOf({ steps }: Lesson, passed: number, answers: Answers): LessonScore {
   const score = (counts: (step: Step) => boolean, passes: (step: Step, at: number) => boolean): Score => ({
     passed: steps.filter((step, at) => counts(step) && passes(step, at)).length,
     total: steps.filter(counts).length,
@@ -12,10 +23,7 @@ export function scoreOf({ steps }: Lesson, passed: number, answers: Readonly<Rec
   return {
     steps: { passed, total: steps.length - 1 },
     tasks: score(isTask, (_, at) => at < passed),
-    answers: score(
-      (step) => isScored(step) && step.choices!.some(({ correct }) => correct),
-      (step, at) => at <= passed && step.choices![entryOf(answers, step.id) ?? -1]?.correct === true,
-    ),
+    answers: score(isQuestion, (step, at) => at <= passed && isRight(step, answers) === true),
   };
 }
 

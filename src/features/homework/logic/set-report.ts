@@ -3,7 +3,7 @@ import { cleanName, type Lesson, type LessonLanguage } from '../../lesson/logic/
 import { type Cell, csvText, dateText, latestOf, remarksOf } from './report.ts';
 import { reportTexts } from './report-texts.ts';
 import { type Grade, isUnconfirmed, type Row, type Score } from './result.ts';
-import { isFull, scoreOf, sumOf } from './score.ts';
+import { isFull, type LessonScore, scoreOf, sumOf } from './score.ts';
 
 /** The sums over a set. `lessons` counts those whose steps were all passed. */
 export type SetScore = Pick<Grade, 'tasks' | 'answers' | 'hints' | 'solutions' | 'seconds'> & {
@@ -17,14 +17,28 @@ export interface StudentResult<R extends Row = Row> {
   readonly sources: readonly string[];
   /** Everything that was handed in under this name. */
   readonly rows: readonly R[];
-  /** For each lesson of the set, the grade of its latest hand-in, if there is one and the replay confirms it. */
-  readonly grades: readonly (Grade | undefined)[];
+  /** For each lesson of the set, the hand-in that counts. */
+  readonly counted: readonly (R | undefined)[];
   /** Undefined if none of the lessons was graded. */
   readonly score: SetScore | undefined;
   readonly remarks: readonly string[];
 }
 
-function setScoreOf(lessons: readonly Lesson[], grades: StudentResult['grades']): SetScore | undefined {
+const confirmedGrade = (row: Row | undefined): Grade | undefined =>
+  row?.grade && !isUnconfirmed(row.grade) ? row.grade : undefined;
+
+/** The hand-in with the most tasks solved, then questions right, then steps passed. Of equal ones, it's the latest. */
+function bestOf<R extends Row>(rows: readonly R[]): R | undefined {
+  const count = (row: Row, key: keyof LessonScore): number => confirmedGrade(row)?.[key].passed ?? -1;
+  let best = rows;
+  for (const key of ['tasks', 'answers', 'steps'] as const) {
+    const most = Math.max(...best.map((row) => count(row, key)));
+    best = best.filter((row) => count(row, key) === most);
+  }
+  return latestOf(best);
+}
+
+function setScoreOf(lessons: readonly Lesson[], grades: readonly (Grade | undefined)[]): SetScore | undefined {
   if (!grades.some(Boolean)) return undefined;
   const scores = lessons.map((lesson, at) => grades[at] ?? scoreOf(lesson, 0, {}));
   const sum = (key: 'hints' | 'solutions' | 'seconds'): number =>
@@ -57,7 +71,7 @@ function byStudent<R extends Row>(rows: readonly R[]): R[][] {
   return [...groups.values()];
 }
 
-/** Each student's result. A lesson that was handed in more than once counts with its latest hand-in. */
+/** Each student's result. A lesson that was handed in more than once counts with its best hand-in. */
 export function studentsOf<R extends Row>(
   lessons: readonly Lesson[],
   rows: readonly R[],
@@ -65,28 +79,31 @@ export function studentsOf<R extends Row>(
 ): StudentResult<R>[] {
   const { set, problems } = reportTexts[language];
   const students = byStudent(rows);
-  const latest = students.map((own) => lessons.map(({ id }) => latestOf(own.filter(({ lesson }) => lesson === id))));
+  const best = students.map((own) => lessons.map(({ id }) => bestOf(own.filter(({ lesson }) => lesson === id))));
   const remarks = new Map<R | undefined, readonly string[]>([[undefined, [set.missing]]]);
   for (const [at, lesson] of lessons.entries()) {
-    const handedIn = latest.flatMap((own) => own[at] ?? []);
+    const handedIn = best.flatMap((own) => own[at] ?? []);
     remarksOf(lesson, handedIn, language).forEach((sentences, index) => remarks.set(handedIn[index], sentences));
   }
   return students.map((own, index) => {
-    const counted = latest[index]!;
-    const grades = counted.map((row) => (row?.grade && !isUnconfirmed(row.grade) ? row.grade : undefined));
+    const counted = best[index]!;
     const inSet = own.filter((row) => lessons.some(({ id }) => id === row.lesson));
     const handIns = new Set(inSet.map(({ source, date }) => `${source} ${date}`)).size;
-    const strays = own.flatMap((row) => (!inSet.includes(row) && row.problem) || []);
+    const strays = own
+      .filter((row) => !inSet.includes(row))
+      .flatMap(({ lesson, problem, source }) =>
+        lesson ? set.other(source) : problem ? problems[problem.reason](problem.detail ?? '') : [],
+      );
     const byLesson = inSet.length > 0 ? counted.map((row) => remarks.get(row)!) : [];
     return {
       name: own[0]!.name,
       date: latestOf(inSet.filter(({ date }) => date))?.date,
       sources: [...new Set(own.map(({ source }) => source))],
       rows: own,
-      grades,
-      score: setScoreOf(lessons, grades),
+      counted,
+      score: setScoreOf(lessons, counted.map(confirmedGrade)),
       remarks: [
-        ...new Set(strays.map(({ reason, detail = '' }) => cleanName(problems[reason](detail)))),
+        ...new Set(strays.map(cleanName)),
         ...(handIns > 1 ? [set.several(handIns)] : []),
         ...withLessonNumbers(byLesson, language),
       ],
@@ -101,7 +118,7 @@ export function setCsvOf(lessons: readonly Lesson[], rows: readonly Row[], langu
     const { tasks, answers } = scoreOf(lesson, 0, {});
     return lessonColumns(`${at + 1}. ${lesson.text.title}`, tasks.total, answers.total);
   });
-  const lines = studentsOf(lessons, rows, language).map(({ name, score, date, remarks, sources, grades }): Cell[] => [
+  const lines = studentsOf(lessons, rows, language).map(({ name, score, date, remarks, sources, counted }): Cell[] => [
     name,
     ...[score?.tasks, score?.answers, score?.lessons].flatMap((one) => [one?.passed, one?.total]),
     score?.hints,
@@ -110,7 +127,7 @@ export function setCsvOf(lessons: readonly Lesson[], rows: readonly Row[], langu
     date && dateText(date),
     remarks.join(' '),
     sources.join(', '),
-    ...grades.flatMap((grade) => [grade?.tasks.passed, grade?.answers.passed]),
+    ...counted.map(confirmedGrade).flatMap((grade) => [grade?.tasks.passed, grade?.answers.passed]),
   ]);
   return `\uFEFF${csvText([[...columns, ...headings], ...lines])}`;
 }

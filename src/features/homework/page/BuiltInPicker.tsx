@@ -3,17 +3,12 @@ import { useTexts } from '../../../app/i18n/index.ts';
 import { Button } from '../../../app/ui/index.ts';
 import { HOUR, inCourseOrder } from '../../lesson/page/index.ts';
 import { LessonPicker } from '../../lesson/page/picker/LessonPicker.tsx';
-import { isSet, lessonsOf } from './assigned.ts';
 import { sizeText } from './LessonList.tsx';
-import { original } from './original.ts';
 
-/** Chooses one or more built-in lessons, which are given in the order of the course. It starts with the current set's. */
+/** Chooses one or more built-in lessons, which are given in the order of the course. */
 export function BuiltInPicker({ onChoose }: { readonly onChoose: (ids: readonly string[]) => void }) {
   const { t } = useTexts('homework');
-  const [ids, setIds] = useState((): readonly string[] => {
-    const current = original.getState();
-    return current && isSet(current) ? lessonsOf(current).map(({ id }) => id) : [];
-  });
+  const [ids, setIds] = useState<readonly string[]>([]);
   const toggle = (id: string): void => setIds(ids.includes(id) ? ids.filter((other) => other !== id) : [...ids, id]);
   const entries = inCourseOrder.filter(({ id }) => ids.includes(id));
   const isEmpty = entries.length === 0;

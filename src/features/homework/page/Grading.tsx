@@ -76,7 +76,8 @@ function Toolbar({ entries, onClear }: { readonly entries: readonly Entry[]; rea
   const isCanceled = useStore(grader.state, (state) => state.isCanceled);
   const total = entries.length;
   const done = entries.filter((entry) => !isWaiting(entry)).length;
-  const graded = entries.filter(({ grade }) => grade && !isUnconfirmed(grade)).length;
+  const graded = entries.filter(({ grade }) => grade && !isUnconfirmed(grade));
+  const count = new Set(graded.map(({ name }) => name.toLowerCase())).size;
   const phase = !lesson ? 'noLesson' : done === total ? 'done' : isCanceled ? 'canceled' : 'running';
   const [format, setFormat] = useState('');
   const download = (): void => {
@@ -87,7 +88,11 @@ function Toolbar({ entries, onClear }: { readonly entries: readonly Entry[]; rea
   return (
     <div className="homework__row">
       <p role="status">
-        <b>{t(`grade.status.${phase === 'done' && isSet(assigned!) ? 'doneSet' : phase}`, { done, total, graded })}</b>
+        <b>
+          {phase === 'done' && isSet(assigned!)
+            ? t('grade.students', { count })
+            : t(`grade.status.${phase}`, { done, total, graded: graded.length })}
+        </b>
       </p>
       {phase === 'running' && <progress max={total} value={done} aria-label={t('grade.progress')} />}
       {phase === 'running' && <Button onClick={() => grader.cancel()}>{t('grade.cancel')}</Button>}

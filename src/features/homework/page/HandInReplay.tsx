@@ -1,4 +1,5 @@
 import { useMemo } from 'react';
+import { isRight } from '../logic/score.ts';
 import { commandMoments, type Moment, Moments, textIn, useCurrentMoment } from '../../lesson/page/index.ts';
 import { DocumentView } from '../../../app/guide/document/DocumentView.tsx';
 import type { GuideDocument } from '../../../app/guide/document/model.ts';
@@ -17,7 +18,8 @@ function momentsOf({ lesson, entry: { handIn, grade } }: Replayed, language: Lan
   const steps = handIn!.steps.slice(0, lesson.steps.length).map(({ reachedUs }, index) => {
     const title = stepTitle(textIn(lesson, language), index);
     const text = index === lesson.steps.length - 1 ? t('replay.end') : t('replay.step', { step: index + 1, title });
-    return { atUs: reachedUs, text, isStep: true };
+    const isWrong = isRight(lesson.steps[index]!, handIn!.answers) === false;
+    return { atUs: reachedUs, text: isWrong ? t('replay.wrong', { text }) : text, isStep: true };
   });
   return [...steps, ...commandMoments(grade!.commands)].sort((a, b) => a.atUs - b.atUs);
 }

@@ -98,7 +98,10 @@ function Steps({ assigned, areBuiltIn }: StepsProps) {
       {isLong && copy}
       {isLocal && <p className="homework__note">{t('handOut.onlyHere')}</p>}
       {!isLocal && link.length <= SCANNABLE_LINK && (
-        <details className="homework__code">
+        <details
+          className="homework__code"
+          onToggle={({ currentTarget }) => currentTarget.scrollIntoView({ block: 'nearest' })}
+        >
           <summary>{t('handOut.code')}</summary>
           <QrCode text={link} label={t('handOut.link')} tooLong="" />
         </details>

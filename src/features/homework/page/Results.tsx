@@ -87,7 +87,7 @@ interface RowProps {
   readonly remarks: readonly Remark[] | undefined;
   /** What a lesson's row in a set shows instead of the student's name. */
   readonly label?: string;
-  readonly children: ReactNode;
+  readonly children?: ReactNode;
 }
 
 /** `children` are the row's heading. */
@@ -110,6 +110,9 @@ export function ResultRow({
           data-label={score && t(`table.${column}`)}
         >
           {score && <Value {...{ column, score, lesson }} />}
+          {column === columns[0] && !!score?.solutions && (
+            <small className="homework__solutions">{t('table.solutions', { count: score.solutions })}</small>
+          )}
         </td>
       ))}
       <td>
@@ -154,13 +157,7 @@ function Value({ column, score, lesson }: ValueProps) {
   const { t } = useTexts('homework');
   const outOf = ({ passed, total }: Score): string => (total === 0 ? '–' : t('table.score', { passed, total }));
   if (column === 'time') return formatSpan(score.seconds * SECOND_US);
-  if (column === 'hints')
-    return (
-      <>
-        {score.hints}
-        {score.solutions > 0 && <small>{t('table.solutions', { number: score.solutions })}</small>}
-      </>
-    );
+  if (column === 'hints') return score.hints;
   if ('lessons' in score) return outOf(score[column as 'tasks' | 'answers' | 'lessons']);
   if (column === 'lessons') return null;
   if (isUnconfirmed(score)) return column !== 'byTask' && t('table.unconfirmed');

@@ -29,7 +29,9 @@ export function SetProgress({ assigned, name }: SetProps) {
   const language = useLanguage();
   const standings = useMemo(() => standingsIn(assigned, name), [assigned, name]);
   const current = standings.findIndex(({ lesson }) => homeworkKey(lesson, name) === store().activity.current.lesson);
-  const next = [...standings.slice(Math.max(0, current)), ...standings].find(({ isAtEnd }) => !isAtEnd);
+  const unfinished = [...standings.slice(Math.max(0, current)), ...standings].filter(({ isAtEnd }) => !isAtEnd);
+  // Someone who comes back continues a lesson that they have begun.
+  const next = unfinished.find(({ homework }) => current < 0 && homework) ?? unfinished[0];
   const open = (standing: Standing): void => (navigate({ dialog: null }), startInSet(assigned, standing, name));
   const title = titleOf(assigned, language);
   return (
@@ -60,6 +62,7 @@ export function SetProgress({ assigned, name }: SetProps) {
           </li>
         ))}
       </ol>
+      <p className="homework__note">{t('set.counts')}</p>
       <div className="homework__row">
         {next && (
           <Button look="primary" autoFocus onClick={() => open(next)}>

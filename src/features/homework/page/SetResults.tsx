@@ -34,7 +34,7 @@ export function SetResults({ entries, lessons }: SetResultsProps) {
   return (
     <Table columns={COLUMNS}>
       {students.map((student) => {
-        const { name, rows, sources, date, score } = student;
+        const { name, rows, counted, sources, date, score } = student;
         const [isOpen, isDone] = [name === openName, !rows.some(isWaiting)];
         return (
           <Fragment key={rows[0]!.id}>
@@ -43,7 +43,7 @@ export function SetResults({ entries, lessons }: SetResultsProps) {
               score={isDone ? score : undefined}
               remarks={isDone ? summaryOf(student) : undefined}
             >
-              {rows.some(({ grade }) => grade) ? (
+              {counted.some((entry) => entry?.grade) ? (
                 <button
                   className="link"
                   aria-expanded={isOpen}
@@ -57,7 +57,10 @@ export function SetResults({ entries, lessons }: SetResultsProps) {
               <Source source={sources.join(', ')} date={date} />
             </ResultRow>
             {isOpen &&
-              lessons.map((lesson, at) => <LessonRows key={lesson.id} number={at + 1} {...{ lesson, rows }} />)}
+              counted.map(
+                (entry, at) =>
+                  entry && <LessonRow key={entry.id} number={at + 1} lesson={lessons[at]!} entry={entry} />,
+              )}
           </Fragment>
         );
       })}
@@ -65,20 +68,15 @@ export function SetResults({ entries, lessons }: SetResultsProps) {
   );
 }
 
-interface LessonRowsProps {
+interface LessonRowProps {
   readonly lesson: LoadedLesson;
   readonly number: number;
-  readonly rows: readonly Entry[];
+  readonly entry: Entry;
 }
 
-/** One student's hand-ins for one lesson. Each opens its replay. */
-function LessonRows({ lesson, number, rows }: LessonRowsProps) {
+/** The hand-in that counts for one of a student's lessons. It opens its replay. */
+function LessonRow({ lesson, number, entry }: LessonRowProps) {
   const language = useLanguage();
-  const own = rows.filter((row) => row.lesson === lesson.id);
   const label = `${number}. ${textIn(lesson, language).title}`;
-  return remarksOf(lesson, own, language).map((remarks, at) => (
-    <EntryRow key={own[at]!.id} entry={own[at]!} columns={COLUMNS} {...{ lesson, remarks, label }}>
-      {own.length > 1 && <Source {...own[at]!} />}
-    </EntryRow>
-  ));
+  return <EntryRow columns={COLUMNS} remarks={remarksOf(lesson, [entry], language)[0]} {...{ entry, lesson, label }} />;
 }

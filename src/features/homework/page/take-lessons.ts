@@ -63,7 +63,9 @@ export async function takeLessons(
     const other = originals.find((file) =>
       sourcesIn(file).some((source) => !chosen.includes(splitImages(source).text)),
     );
-    return other ? t('lesson.notReplaced', { file: other.path }) : '';
+    const set = originals.find(({ text }) => isSetFile(text));
+    if (other) return t('lesson.notReplaced', { file: other.path });
+    return set ? t('lesson.notHandIn', { file: set.path }) : '';
   }
   if (isAmongHandIns && originals.length > 1) return t('lesson.several');
   const assigned = await assignedIn(originals, files.filter(translates), images);

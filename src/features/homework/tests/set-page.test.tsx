@@ -72,7 +72,7 @@ test("a set of the teacher's lessons goes from one link to one row", async () =>
 
   await openElsewhere(app, handIn);
   await drop({ 'set.json': set });
-  await shows('Graded 1 of the 1 lessons handed in.');
+  await shows('Graded 1 student.');
   expect(await find('row', /^Ada/)).toHaveTextContent(/1 of 2–1 of 2.*Lesson 2: No work\.$/);
   await press('Ada');
   expect(within(await find('row', /^1\. Part a/)).getByText('Complete')).toBeVisible();
@@ -98,6 +98,6 @@ test('the first hour has a short link, and its hand-ins name it to a teacher wit
   await openElsewhere(app, await linkIn('Hand-in link'));
   await shows('Some hand-ins are for “Kubernetes in an hour”, a set of 9 lessons.');
   await press('Grade that homework');
-  await shows('Graded 1 of the 1 lessons handed in.');
+  await shows('Graded 1 student.');
   expect(await find('row', /^Bo/)).toHaveTextContent(/0 of 19.*0 of 18.*0 of 9/);
 });

@@ -6,6 +6,8 @@ import { type HandIn, handInLink, handInText, readHandIns, rowOf } from '../logi
 import { homeworkFileText, misfitIn, readHomeworkFile } from '../logic/homework-file.ts';
 import { remarksOf } from '../logic/report.ts';
 import type { Row } from '../logic/result.ts';
+import { isRight, scoreOf } from '../logic/score.ts';
+import example from '../../lesson/tests/example.md?raw';
 import { setCsvOf, studentsOf } from '../logic/set-report.ts';
 import { Student } from './student.ts';
 
@@ -49,9 +51,9 @@ test.each([
   expect(readHandIns(JSON.stringify({ ...setOf(MONDAY, {}), ...changes }))).toMatchObject([{ ok: false, problem }]);
 });
 
-test('each student has one row, in which the latest hand-in of each lesson counts', () => {
+test('each student has one row, in which the best hand-in of each lesson counts', () => {
   const rows = rowsOf({
-    'ada-laptop': handInText(setOf(TUESDAY, solved(two, 'ada'))),
+    'ada-laptop': handInText(setOf(TUESDAY, begun(one, 'ada'), solved(two, 'ada'))),
     'ada-phone': handInText(setOf(MONDAY, solved(one, 'Ada'), begun(two, 'Ada'))),
     bo: handInText(setOf(MONDAY, begun(two, 'Bo'), solved(stray, 'Bo'))),
     cy: handInText(setOf(MONDAY, { ...solved(one, 'Cy'), revision: 'old' })),
@@ -59,9 +61,9 @@ test('each student has one row, in which the latest hand-in of each lesson count
   });
   const [ada, bo, cy, unknown] = studentsOf(lessons, rows, 'en');
   expect(ada).toMatchObject({ date: TUESDAY, score: { tasks: { passed: 2 }, lessons: { passed: 2 }, seconds: 600 } });
-  expect(ada!.remarks).toEqual(['2 hand-ins have this name. The latest one for each lesson counts.']);
+  expect(ada!.remarks).toEqual(['2 hand-ins have this name. The best one for each lesson counts.']);
   expect(bo!.score).toMatchObject({ tasks: { passed: 0, total: 2 }, lessons: { passed: 0, total: 2 } });
-  expect(bo!.remarks).toEqual(['The hand-in is for another lesson, "stray".', 'Lesson 1: No work.']);
+  expect(bo!.remarks).toEqual(["bo has work on other lessons, which isn't counted here.", 'Lesson 1: No work.']);
   expect([cy!.score, cy!.remarks[0]]).toEqual([undefined, expect.stringMatching(/^Lesson 1: .*different steps/)]);
   expect(unknown!.remarks).toEqual([expect.stringContaining("isn't a hand-in")]);
 
@@ -87,6 +89,15 @@ test('of two hand-ins for one lesson, the notes say which is later', () => {
   ]);
   expect(notes({ seconds: 1 }, { seconds: 2 })[1]).toBe('Judging by the time spent, this is the latest.');
   expect(notes({}, {})).toEqual(['', '']);
+});
+
+test('a wrong answer differs from none, and neither is right', () => {
+  const quiz = lessonFrom(example);
+  const step = quiz.steps.find(({ choices }) => choices)!;
+  const right = step.choices!.findIndex(({ correct }) => correct);
+  const given = [{ [step.id]: right }, { [step.id]: right === 0 ? 1 : 0 }, {}];
+  expect(given.map((answers) => isRight(step, answers))).toEqual([true, false, undefined]);
+  expect(given.map((answers) => scoreOf(quiz, 3, answers).answers.passed)).toEqual([1, 0, 0]);
 });
 
 test('a hand-in is graded with its own lesson of the set', () => {

@@ -7,6 +7,7 @@ import { problemMessage } from '../logic/format/problems.ts';
 /** Throws an Error if the file is missing, too large or not text. */
 export function textOf(path: string): string {
   if (!existsSync(path)) throw new Error(`${path} doesn't exist`);
+  if (statSync(path).isDirectory()) throw new Error(`${path} is a folder, but a lesson file is needed here`);
   // UTF-16 takes up to twice the space. The reader checks the exact limit.
   if (statSync(path).size > MAX_FILE_BYTES * 2) throw new Error(problemMessage(tooLarge));
   const bytes = readFileSync(path);
