@@ -2,6 +2,8 @@ import type { HostMessage, ViewerMessage } from '../../../protocol/index.ts';
 import type { HostListener, HostPort } from './host-port.ts';
 
 const NEWLINE = 10;
+/** Browsers wait for minutes if a handshake gets lost. */
+const CONNECT_MS = 15_000;
 
 /** A binary message is the start of the JSON, a newline, and the rest as raw DEFLATE. */
 async function inflate(data: ArrayBuffer): Promise<string> {
@@ -25,6 +27,7 @@ export function socketPort(url: string, listener: HostListener): HostPort {
     if (!isClosed) listener.message(JSON.parse(text) as HostMessage);
   };
   const send = (message: ViewerMessage): void => socket.send(JSON.stringify(message));
+  setTimeout(() => socket.readyState === WebSocket.CONNECTING && socket.close(), CONNECT_MS);
   socket.binaryType = 'arraybuffer';
   socket.onopen = () => waiting.splice(0).forEach(send);
   socket.onmessage = ({ data }: MessageEvent<string | ArrayBuffer>) => inOrder(() => receive(data));

@@ -3,7 +3,15 @@ import { useStore } from 'zustand';
 import type { OwnBookmark } from '../../../protocol/index.ts';
 import { viewOfScene } from '../../../protocol/teaching/stage-names.ts';
 import { formatVirtual, useTexts } from '../../../app/i18n/index.ts';
-import { AppStoreContext, navigate, SCRIPTED, store, type Store, viewUs } from '../../../app/state/index.ts';
+import {
+  AppStoreContext,
+  navigate,
+  type Notice,
+  SCRIPTED,
+  store,
+  type Store,
+  viewUs,
+} from '../../../app/state/index.ts';
 import { Button, usePageClass } from '../../../app/ui/index.ts';
 import { Stage } from '../../../app/view-frame/Stage.tsx';
 import { contextOf, NO_SLIDE, type SlideContext } from '../../slides/page/slide-context.ts';
@@ -12,6 +20,7 @@ import { classroomState } from './state.ts';
 import { useDeckView } from './use-server.ts';
 import './slide-stage.css';
 
+const isError = ({ tone }: Notice): boolean => tone === 'error';
 const choose = (showsShared: 'no' | 'always') => () => classroomState.setState({ showsShared });
 
 /** The stage's gestures act on the page's own cluster, so they must not start from the slide's. */
@@ -66,13 +75,18 @@ export function SlideStage() {
 
 /** The store that has the slide's own cluster. It starts when it is first shown, and rests while it isn't. */
 function useSlideStore(isShown: boolean): Store | undefined {
-  const { slides, at = -1, cluster } = useDeckView() ?? {};
+  const deck = useDeckView();
+  const { slides, at = -1, cluster } = deck ?? {};
   const [own, setOwn] = useState<SlideStore>();
+  const [attempt, setAttempt] = useState(0);
+  // Its download fails while the page is offline. The server sends the slide again when the page reconnects.
+  const retry = useEffectEvent(() => own?.store.notices.getState().notices.some(isError) && setAttempt(attempt + 1));
+  useEffect(() => void retry(), [deck]);
   useEffect(() => {
     const created = new SlideStore(store());
     setOwn(created);
     return () => created.close();
-  }, []);
+  }, [attempt]);
   const slide = slides?.[at];
   const show = useEffectEvent(
     () => void (slide && typeof cluster === 'object' && own?.show(at, slide, cluster, contextOf(slides, at))),
@@ -105,7 +119,7 @@ function useSharedMoment(slide: OwnBookmark | undefined, context: SlideContext):
 function OwnStage({ own }: { readonly own: Store }) {
   const { t } = useTexts('classroom');
   const isReady = useStore(own.deck.state, ({ at }) => at >= 0);
-  const hasFailed = useStore(own.notices, ({ notices }) => notices.some(({ tone }) => tone === 'error'));
+  const hasFailed = useStore(own.notices, ({ notices }) => notices.some(isError));
   if (!isReady || hasFailed)
     return (
       <p className="slide-stage__wait" role="status">

@@ -21,11 +21,14 @@ export function Vote({ poll, student, choices, counted }: VoteProps) {
   const status = progress ?? (answer === undefined ? 'choose' : 'counted');
   // Answers are sent in order, so that the last tap is the one that counts.
   const queue = useRef(Promise.resolve());
+  const statusLine = useRef<HTMLParagraphElement>(null);
   const send = async (choice: number): Promise<void> => {
     setStatus('sending');
     const isCounted = await sendAnswer(poll, student, choice, AbortSignal.timeout(60_000));
     setStatus(isCounted ? 'counted' : 'failed');
     if (isCounted) setSent(choice);
+    // On a phone, the notice about the lost connection pushes this line out of view.
+    else statusLine.current?.scrollIntoView({ block: 'nearest' });
   };
   return (
     <div className="class-vote" role="group" aria-label={t('poll.label')}>
@@ -42,7 +45,7 @@ export function Vote({ poll, student, choices, counted }: VoteProps) {
           {answer === index && <span aria-hidden="true">✓</span>}
         </Button>
       ))}
-      <p role="status" className={status === 'failed' ? 'class__problem' : 'guide__note'}>
+      <p ref={statusLine} role="status" className={status === 'failed' ? 'class__problem' : 'guide__note'}>
         {t(`poll.${status}`)}
       </p>
     </div>

@@ -83,8 +83,8 @@ export const classroom = {
     hide: 'Hide names',
     show: 'Show names',
     alias: 'Student {{number}}',
-    hint: "Replaces students' names and namespaces with numbers. The terminal, YAML and exports still show them, and so does anything that a student named after themselves.",
-    hidden: 'Names are hidden, but not in the terminal or in YAML.',
+    hint: "Replaces students' names and namespaces with numbers. The terminal, YAML, homework and exports still show them, and so does anything that a student named after themselves.",
+    hidden: 'Names are hidden, but not in the terminal, YAML or homework.',
   },
   roster: {
     label: 'Students',

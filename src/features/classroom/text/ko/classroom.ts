@@ -86,8 +86,8 @@ export const classroom: Translation<typeof english> = {
     hide: '이름 숨기기',
     show: '이름 표시',
     alias: '학생 {{number}}',
-    hint: '학생의 이름과 네임스페이스를 번호로 바꿉니다. 터미널, YAML, 내보낸 파일과 학생이 자기 이름을 붙인 오브젝트에는 이름이 그대로 보입니다.',
-    hidden: '이름을 숨겼습니다. 터미널과 YAML에는 보입니다.',
+    hint: '학생의 이름과 네임스페이스를 번호로 바꿉니다. 터미널, YAML, 숙제, 내보낸 파일과 학생이 자기 이름을 붙인 오브젝트에는 이름이 그대로 보입니다.',
+    hidden: '이름을 숨겼습니다. 터미널, YAML, 숙제에는 보입니다.',
   },
   roster: {
     label: '학생',
