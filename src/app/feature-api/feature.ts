@@ -184,6 +184,8 @@ export interface Menus {
 export interface LinkRoute {
   /** If several routes match a link, the last in the registry gets it. */
   readonly matches: (link: Asked) => boolean;
+  /** Whether the link stays in the URL until the feature removes it, because a reload couldn't resume it yet. */
+  readonly stays?: (link: Asked) => boolean;
   /** Returns the session for `opens`, such as `#lesson=pod-dies`. If there is none, it tells the user why. */
   readonly sessionOf: (opens: string) => Promise<SessionFile | undefined>;
   /**

@@ -38,6 +38,7 @@ export const homeworkFeature: Feature = {
   palette: lazyModule(() => import('./page/palette.ts').then((module) => module.homeworkChoices)),
   links: {
     matches: ({ opens }) => /^#(homework|handin)=/.test(opens),
+    stays: ({ opens }) => opens.startsWith('#homework='),
     // These links open a dialog over the user's own session.
     sessionOf: (opens) => Promise.resolve(void openLink(opens)),
   },

@@ -32,5 +32,6 @@ export async function openAddress(cause: 'load' | 'hashchange', hash = location.
   if (isLink) void arrive(asked, playback.getState().topology);
   if (cause === 'load' || namesTarget) await store().open(asked.opens, isResuming);
   // An embedded stage isn't saved, so it needs its link again after a reload.
-  if (isLink && !options.embedded) replaceAddress(location.pathname + location.search);
+  const stays = options.embedded || contributions('links').some((route) => route.stays?.(asked));
+  if (isLink && !stays) replaceAddress(location.pathname + location.search);
 }

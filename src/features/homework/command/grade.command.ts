@@ -47,7 +47,11 @@ function lessonAt(path: string): Lesson {
 /** The lessons in a set's file. */
 function setAt(path: string): Lesson[] {
   const files = readHomeworkFile(textOf(path))?.lessons ?? [];
-  const lessons = files.map(({ source }) => readLesson(source)).flatMap((read) => (read.ok ? read.value : []));
+  const lessons = files.flatMap(({ source, translation }) => {
+    const read = readLesson(source);
+    const translated = read.ok && readTranslation(translation, read.value);
+    return read.ok ? { ...read.value, translation: translated && translated.ok ? translated.value : undefined } : [];
+  });
   if (lessons.length < Math.max(1, files.length) || misfitIn(lessons))
     throw new Error(`${path} is damaged, or needs a newer Kubeglass; download the homework file again`);
   return lessons;
@@ -137,8 +141,11 @@ export const command: Command = async (argv, context) => {
   const rows = await rowsOf(job, context);
   const failed = rows.filter(({ grade }) => !grade || isUnconfirmed(grade)).length;
   const table = lessons.length > 1 ? setTableOf(lessons, rows, language) : tableOf(lessons[0]!, rows, language);
-  const unit = lessons.length > 1 ? ` lesson${rows.length - failed === 1 ? '' : 's'}` : '';
-  console.log(`${table.join('\n')}\n\n${rows.length - failed}${unit} graded, ${failed} not graded`);
+  const summary =
+    lessons.length > 1
+      ? `Lessons graded: ${rows.length - failed}. Lessons or files not graded: ${failed}.`
+      : `${rows.length - failed} graded, ${failed} not graded`;
+  console.log(`${table.join('\n')}\n\n${summary}`);
   if (rows.some(({ problem }) => problem?.reason === 'timeout'))
     console.log('To allow more time, use --timeout SECONDS.');
   try {

@@ -24,15 +24,11 @@ function labelOf({ steps }: LessonText, { at, step }: GradedTask, { field, index
  * Sentences that name a student's failed conditions and tests, wrong answers and skipped tasks in a graded lesson. They
  * name no other student and no correct answer, so the teacher can pass them on. Tasks count from 1.
  */
-export function feedbackOf(
-  lesson: Lesson & { readonly translation?: LessonText | undefined },
-  { grade }: Row,
-  language: LessonLanguage,
-): string[] {
+export function feedbackOf(lesson: Lesson, { grade }: Row, language: LessonLanguage): string[] {
   const [scores, attempted] = [confirmedScores(grade), grade?.attempted];
   if (!scores || !attempted) return [];
   const texts = reportTexts[language].feedback;
-  const text = lesson.translation?.language === language ? lesson.translation : lesson.text;
+  const text = textOf(lesson, language);
   const tasks = tasksOf(lesson);
   const failures = tasks.flatMap((task, index) => {
     const { id, choices, points } = task.step;
@@ -47,3 +43,9 @@ export function feedbackOf(
   const skipped = tasks.flatMap(({ step }, index) => (entryOf(attempted, step.id) ? [] : index + 1));
   return skipped.length > 0 ? [...failures, texts.skipped(skipped)] : failures;
 }
+
+/** A lesson's text in the language of the results, if it was read with that translation. */
+export const textOf = (
+  lesson: Lesson & { readonly translation?: LessonText | undefined },
+  language: LessonLanguage,
+): LessonText => (lesson.translation?.language === language ? lesson.translation : lesson.text);

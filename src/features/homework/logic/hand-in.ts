@@ -152,7 +152,7 @@ export const handInLink = (value: HandIn | HandInSet): string => HAND_IN_PREFIX 
  * with several links, and `set` is the set that it came in.
  */
 export type ReadHandIn = { readonly link?: number } & (
-  | { readonly ok: true; readonly value: HandIn; readonly set?: Pick<HandInSet, 'title' | 'lessons'> }
+  | { readonly ok: true; readonly value: HandIn; readonly set?: Row['set'] }
   | { readonly ok: false; readonly problem: HandInProblem; readonly name?: string | undefined }
 );
 
@@ -213,5 +213,5 @@ function readAs<Schema extends z.ZodMiniType>(
 export function rowOf(read: ReadHandIn, source: string): Row {
   if (!read.ok) return { name: read.name ?? '', source, problem: read.problem };
   const { name, studentId, lesson, date } = read.value;
-  return { name, studentId, source, lesson, date };
+  return { name, studentId, source, lesson, date, set: read.set };
 }

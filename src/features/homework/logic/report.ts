@@ -29,7 +29,9 @@ export function latestOf<R extends Row>(rows: readonly R[]): R | undefined {
 /** Says which of the hand-ins with this row's name is the latest, if there are several. */
 function orderRemarks(row: Row, rows: readonly Row[], language: LessonLanguage): string[] {
   const { sameName, order } = reportTexts[language];
-  const namesakes = rows.filter(({ name }) => name.toLowerCase() === row.name.toLowerCase());
+  const namesakes = rows.filter(
+    ({ name, lesson }) => name.toLowerCase() === row.name.toLowerCase() && lesson === row.lesson,
+  );
   if (row.name === '' || namesakes.length < 2) return [];
   const own = namesakes.filter(({ grade, studentId }) => grade && studentId === row.studentId);
   const isDated = own.every(({ date }) => date);

@@ -111,6 +111,8 @@ export interface Row {
   readonly source: string;
   /** The ID of the lesson that it says it's for. */
   readonly lesson?: string | undefined;
+  /** The set that it came in, with the reference of each of its lessons. */
+  readonly set?: { readonly title: string; readonly lessons: readonly string[] } | undefined;
   /** When the student's browser says that it was made, in ISO 8601 and UTC. */
   readonly date?: string | undefined;
   readonly grade?: Grade | undefined;

@@ -1,5 +1,6 @@
 // The teacher's table for a set of lessons, with one row for each student.
 import { cleanName, type Lesson, type LessonLanguage } from '../../lesson/logic/index.ts';
+import { textOf } from './feedback.ts';
 import { type Cell, csvText, dateText, latestOf, remarksOf } from './report.ts';
 import { reportTexts } from './report-texts.ts';
 import { type Grade, isUnconfirmed, type Row, type Score } from './result.ts';
@@ -89,14 +90,15 @@ export function studentsOf<R extends Row>(
     const counted = best[index]!;
     const inSet = own.filter((row) => lessons.some(({ id }) => id === row.lesson));
     const handIns = new Set(inSet.map(({ source, date }) => `${source} ${date}`)).size;
-    const strays = own
-      .filter((row) => !inSet.includes(row))
-      .flatMap(({ lesson, problem, source }) =>
-        lesson ? set.other(source) : problem ? problems[problem.reason](problem.detail ?? '') : [],
-      );
+    const strays = own.flatMap((row) => {
+      if (!row.lesson) return row.problem ? problems[row.problem.reason](row.problem.detail ?? '') : [];
+      const ids = row.set?.lessons.map((reference) => reference.split('.')[0]).join();
+      const isForThis = inSet.includes(row) && (ids === undefined || ids === lessons.map(({ id }) => id).join());
+      return isForThis ? [] : set.other(row.source);
+    });
     const byLesson = inSet.length > 0 ? counted.map((row) => remarks.get(row)!) : [];
     return {
-      name: own[0]!.name,
+      name: latestOf(own)!.name,
       date: latestOf(inSet.filter(({ date }) => date))?.date,
       sources: [...new Set(own.map(({ source }) => source))],
       rows: own,
@@ -116,7 +118,7 @@ export function setCsvOf(lessons: readonly Lesson[], rows: readonly Row[], langu
   const { columns, lessonColumns } = reportTexts[language].set;
   const headings = lessons.flatMap((lesson, at) => {
     const { tasks, answers } = scoreOf(lesson, 0, {});
-    return lessonColumns(`${at + 1}. ${lesson.text.title}`, tasks.total, answers.total);
+    return lessonColumns(`${at + 1}. ${textOf(lesson, language).title}`, tasks.total, answers.total);
   });
   const lines = studentsOf(lessons, rows, language).map(({ name, score, date, remarks, sources, counted }): Cell[] => [
     name,

@@ -9,6 +9,7 @@ import { MAX_ID_LENGTH, studentIdProblem } from '../logic/student-id.ts';
 import type { Assigned } from './assigned.ts';
 import { Frame } from './Frame.tsx';
 import { homeworkKey } from './kept-homework.ts';
+import { removeHomeworkLink } from './open.ts';
 import { offerAgain } from './Start.tsx';
 
 /** What the link of graded homework opens: it asks for the student's name and ID, or offers this browser's work. */
@@ -22,8 +23,10 @@ export function GradedStart({ assigned }: { readonly assigned: Assigned }) {
   );
   const [typed, setTyped] = useState<Student>({ name: '', id: '' });
   const [wrong, setWrong] = useState<keyof Student>();
-  const start = (student: Student): void =>
+  const start = (student: Student): void => {
+    removeHomeworkLink();
     void openAttempt(homeworkKey(lesson, `${student.id}/${student.name}`), { lesson: files, student });
+  };
   const typedId = typed.id.normalize('NFKC').trim();
   // `cleanName` would cut a long ID short.
   const idProblem = studentIdProblem(typedId.length > MAX_ID_LENGTH ? typedId : cleanName(typedId));

@@ -75,7 +75,9 @@ export function Table({ columns, children }: { readonly columns: readonly Column
 
 export const Source = ({ source, date }: Pick<Entry, 'source' | 'date'>) => (
   <>
-    <small>{source}</small>
+    <small className="homework__source" title={source}>
+      {source}
+    </small>
     {date && <small>{dateText(date)}</small>}
   </>
 );

@@ -94,7 +94,7 @@ export function SetHandIn({ assigned, name }: SetProps) {
         </b>
       </p>
       <p>
-        {left > 0 && `${t('set.left', { count: left })} ${t('handIn.unfinished')} `}
+        {left > 0 && `${t('set.left', { count: left })} ${t('set.elsewhere')} `}
         <button type="button" className="link" onClick={() => openHomework({ view: 'set', assigned, name })}>
           {t('set.show')}
         </button>

@@ -9,12 +9,13 @@ import { Button } from '../../../app/ui/index.ts';
 import { type Assigned, isSet, titleOf } from './assigned.ts';
 import { Frame } from './Frame.tsx';
 import { LessonList } from './LessonList.tsx';
-import { openHomework } from './open.ts';
+import { openHomework, removeHomeworkLink } from './open.ts';
 import { startInSet } from './set-work.ts';
 import { startHomework } from './work.ts';
 
-/** Call this when the dialog is closed, because the link is no longer in the address bar. */
+/** Call this when the dialog is closed. It replaces the link in the address bar with a notice. */
 export function offerAgain(assigned: Assigned): void {
+  removeHomeworkLink();
   const action = { label: 'open', run: () => openHomework({ view: 'start', assigned }) } as const;
   const message = translate('homework')('start.titled', {
     title: titleOf(assigned, store().settings.getState().language),
@@ -34,6 +35,7 @@ export function Start({ assigned }: { readonly assigned: Assigned }) {
   const [name, setName] = useState('');
   const [isMissing, setMissing] = useState(false);
   const start = (chosen: string): void => {
+    removeHomeworkLink();
     if (isSet(assigned) && started.includes(chosen)) return openHomework({ view: 'set', assigned, name: chosen });
     navigate({ dialog: null });
     if (isSet(assigned)) startInSet(assigned, first, chosen);

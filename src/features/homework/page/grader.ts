@@ -1,6 +1,6 @@
 import { createStore } from 'zustand/vanilla';
 import { JobRunner, type RunnerOptions } from '../../../session/jobs/runner.ts';
-import { handInText, readHandIns, rowOf, type HandIn, type HandInSet } from '../logic/hand-in.ts';
+import { handInText, readHandIns, rowOf, type HandIn } from '../logic/hand-in.ts';
 import { type GradeRequest, gradeRequests, type GradeVerdict, verdictOf } from '../logic/grade-request.ts';
 import type { Row } from '../logic/result.ts';
 import type { Lesson } from '../../lesson/logic/index.ts';
@@ -9,8 +9,6 @@ import type { Lesson } from '../../lesson/logic/index.ts';
 export interface Entry extends Row {
   readonly id: number;
   readonly handIn?: HandIn;
-  /** The set that the hand-in came in. */
-  readonly set?: Pick<HandInSet, 'title' | 'lessons'> | undefined;
 }
 
 export const isWaiting = ({ grade, problem }: Row): boolean => !grade && !problem;
@@ -55,7 +53,7 @@ export class Grader {
     const entries = added.map((read): Entry => ({
       id: this.nextId++,
       ...rowOf(read, read.link ? `${source} (${read.link})` : source),
-      ...(read.ok && { handIn: read.value, set: read.set }),
+      ...(read.ok && { handIn: read.value }),
     }));
     this.run([...this.state.getState().entries, ...entries]);
     // The lessons of a set count as one hand-in.

@@ -3,7 +3,7 @@ import { store } from '../../../app/state/index.ts';
 import { type HomeworkFiles, readHomeworkFile } from '../logic/homework-file.ts';
 import { readAssigned } from './assigned.ts';
 import { filesInHomeworkLink } from './homework-link.ts';
-import { openHomework } from './open.ts';
+import { openHomework, removeHomeworkLink } from './open.ts';
 import { gradeText } from './teacher.ts';
 
 type Failure = 'start.damaged' | 'start.damagedFile' | 'start.otherVersion' | 'lesson.failed';
@@ -24,6 +24,7 @@ export const openHomeworkFile = (text: string): void => start(readHomeworkFile(t
 function start(files: HomeworkFiles | undefined, failure: Failure): void {
   const assigned = readAssigned(files);
   if (assigned) return openHomework({ view: 'start', assigned });
+  removeHomeworkLink();
   const params = { message: translate('homework')(failure) };
   store().tell({ tone: 'error', key: 'refused', params, stays: true });
 }

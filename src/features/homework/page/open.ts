@@ -2,7 +2,8 @@ import { createStore } from 'zustand/vanilla';
 import type { Work } from '../logic/hand-in.ts';
 import type { Violation } from '../logic/means.ts';
 import type { LoadedLesson } from '../../lesson/page/index.ts';
-import { navigate } from '../../../app/state/index.ts';
+import { replaceAddress } from '../../../app/shell/history/address.ts';
+import { navigate, store } from '../../../app/state/index.ts';
 import type { Assigned } from './assigned.ts';
 
 /** What the homework dialog shows. The first three views are the teacher's, and the others the student's. */
@@ -23,4 +24,10 @@ export const homeworkView = createStore<HomeworkView>()(() => ({ view: 'handOut'
 export function openHomework(view: HomeworkView): void {
   homeworkView.setState(view, true);
   navigate({ dialog: 'homework' });
+}
+
+/** Takes a homework link out of the URL. It stays there while the student is asked for their name, in case they reload. */
+export function removeHomeworkLink(): void {
+  if (location.hash.includes('homework=') && !store().options.embedded)
+    replaceAddress(location.pathname + location.search);
 }

@@ -53,7 +53,9 @@ export async function takeLessons(
   isAmongHandIns: boolean,
 ): Promise<string> {
   const t = translate('homework');
-  const originals = files.filter((file) => !translates(file) && files.find(({ text }) => text === file.text) === file);
+  const originals = files
+    .filter((file) => !translates(file) && files.find(({ text }) => text === file.text) === file)
+    .sort((a, b) => a.path.localeCompare(b.path, undefined, { numeric: true }));
   if (originals.length === 0) return files.length === 0 ? '' : t('lesson.onlyTranslation');
   // A student may have sent a lesson file, which must not join or replace the teacher's unnoticed.
   const chosen =

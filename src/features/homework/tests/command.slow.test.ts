@@ -60,7 +60,13 @@ test('a set is graded from its homework file, with one row for each student', { 
     homeworkFileText({ title: '', lessons: sources.map((one) => ({ source: one, translation: '' })) }),
   );
   const [first, second] = sources.map((one) => new Student(lessonFrom(one), 'Ada').solve().handIn());
-  const set = { kubeglass: 'hand-in-set', version: 1, title: '', lessons: [], date: '2027-01-05T09:30:00Z' } as const;
+  const set = {
+    kubeglass: 'hand-in-set',
+    version: 1,
+    title: '',
+    lessons: [`${lesson.id}.a`, 'second.b'],
+    date: '2027-01-05T09:30:00Z',
+  } as const;
   writeFileSync(at('ada-set.json'), handInText({ ...set, handIns: [first, second] }));
   writeFileSync(at('bo-set.json'), handInText({ ...set, handIns: [new Student(lesson, 'Bo').solve(1).handIn()] }));
   const argv = [bin, 'grade', 'set.json', 'ada-set.json', 'bo-set.json', '--csv', 'set.csv'];

@@ -9,25 +9,10 @@ import { clickInLesson, pressInLesson, says } from '../../lesson/tests/lesson-pa
 import { lessonLink } from '../../lesson/page/editor/link.ts';
 import type { HandIn } from '../logic/hand-in.ts';
 import { lessonFor } from '../../lesson/logic/student.ts';
+import { drop, linkIn, openElsewhere } from './dialog.ts';
 
 const NAME = '=김민수 <b>';
 const WARNING = "“power-off” isn't allowed";
-
-const linkIn = async (field: string): Promise<string> =>
-  new URL(((await find('textbox', field)) as HTMLInputElement).value).hash;
-
-async function drop(texts: Readonly<Record<string, string>>): Promise<void> {
-  const files = Object.entries(texts).map(([name, text]) => new File([text], name));
-  fireEvent.drop(await screen.findByRole('dialog'), { dataTransfer: { files, types: ['Files'] } });
-}
-
-/** Opens a link as someone else would, with empty local storage. */
-async function openElsewhere(app: App, hash: string): Promise<void> {
-  app.close();
-  localStorage.clear();
-  sessionStorage.clear();
-  await app.load(hash);
-}
 
 async function handOut(): Promise<{ readonly link: string; readonly original: string }> {
   await click('tab', 'Teach');

@@ -5,31 +5,15 @@ import { download } from '../../../../tests/harness/app/download.ts';
 import { click, find, press, shows } from '../../../../tests/harness/app/find.ts';
 import { builtInLesson, webLesson } from '../../../../tests/harness/lessons.ts';
 import { pressInLesson } from '../../lesson/tests/lesson-page.ts';
-import { grader } from '../page/page-grader.ts';
+import { drop, linkIn, openElsewhere } from './dialog.ts';
 
 const lessonFile = (id: string): string =>
   webLesson(['Read'], [`Create ${id}`, `check: [{get: cm/${id}}]\nsolution: kubectl create cm ${id}`])
     .replace(/^id: .*/m, `id: ${id}`)
     .replace(/^title: .*/m, `title: Part ${id}`);
 
-const linkIn = async (field: string): Promise<string> =>
-  new URL(((await find('textbox', field)) as HTMLInputElement).value).hash;
-
 const fill = async (name: string, value: string): Promise<void> =>
   void fireEvent.change(await find('textbox', name), { target: { value } });
-
-async function drop(texts: Readonly<Record<string, string>>): Promise<void> {
-  const files = Object.entries(texts).map(([name, text]) => new File([text], name));
-  fireEvent.drop(await screen.findByRole('dialog'), { dataTransfer: { files, types: ['Files'] } });
-}
-
-async function openElsewhere(app: App, hash: string): Promise<void> {
-  app.close();
-  grader.clear();
-  localStorage.clear();
-  sessionStorage.clear();
-  await app.load(hash);
-}
 
 async function openHandOut(): Promise<App> {
   const app = await openApp();
@@ -51,13 +35,16 @@ test("a set of the teacher's lessons goes from one link to one row", async () =>
   const app = await openHandOut();
   await drop({ 'a.md': lessonFile('a'), 'copy.md': `${lessonFile('a')}\nMore text` });
   await shows('copy.md has the same ID as another of the lessons.');
-  await drop({ 'a.md': lessonFile('a'), 'b.md': lessonFile('b') });
+  await drop({ '2.md': lessonFile('a'), '10.md': lessonFile('b') });
   await fill('Title', 'Week 2, & more');
   const [link, set] = [await linkIn('Homework link'), await download('Download the homework file')];
 
   await openElsewhere(app, link);
   await shows('Homework: Week 2, & more');
+  // A reload must still find the link, until the work has begun.
+  expect(location.hash).toBe(link);
   await start('Ada');
+  expect(location.hash).toBe('');
   await pressInLesson('Next');
   await app.command({ type: 'kubectl', line: 'create cm a' });
   await pressInLesson('Continue');
@@ -67,7 +54,7 @@ test("a set of the teacher's lessons goes from one link to one row", async () =>
   location.hash = link;
   await press('Continue as Ada');
   await pressInDialog('Hand in');
-  await shows("One lesson isn't finished.");
+  await shows("One lesson isn't finished in this browser.");
   const handIn = await linkIn('Hand-in link');
 
   await openElsewhere(app, handIn);

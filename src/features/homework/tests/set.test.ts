@@ -21,7 +21,7 @@ const [MONDAY, TUESDAY] = ['2027-01-04T12:00:00Z', '2027-01-05T12:00:00Z'];
 const solved = (lesson: Lesson, name: string): HandIn => new Student(lesson, name).solve().handIn();
 const begun = (lesson: Lesson, name: string): HandIn => new Student(lesson, name).solve(1).handIn();
 const setOf = (date: string | undefined, ...handIns: unknown[]) =>
-  ({ kubeglass: 'hand-in-set', version: 1, title: '', lessons: [], date, handIns }) as const;
+  ({ kubeglass: 'hand-in-set', version: 1, title: '', lessons: ['one.a', 'two.b'], date, handIns }) as const;
 
 const rowsOf = (files: Readonly<Record<string, string>>): Row[] =>
   Object.entries(files).flatMap(([name, text]) =>
@@ -63,7 +63,7 @@ test('each student has one row, in which the best hand-in of each lesson counts'
   expect(ada).toMatchObject({ date: TUESDAY, score: { tasks: { passed: 2 }, lessons: { passed: 2 }, seconds: 600 } });
   expect(ada!.remarks).toEqual(['2 hand-ins have this name. The best one for each lesson counts.']);
   expect(bo!.score).toMatchObject({ tasks: { passed: 0, total: 2 }, lessons: { passed: 0, total: 2 } });
-  expect(bo!.remarks).toEqual(["bo has work on other lessons, which isn't counted here.", 'Lesson 1: No work.']);
+  expect(bo!.remarks).toEqual(['bo is for other homework. Only the lessons of this set count.', 'Lesson 1: No work.']);
   expect([cy!.score, cy!.remarks[0]]).toEqual([undefined, expect.stringMatching(/^Lesson 1: .*different steps/)]);
   expect(unknown!.remarks).toEqual([expect.stringContaining("isn't a hand-in")]);
 
@@ -71,6 +71,11 @@ test('each student has one row, in which the best hand-in of each lesson counts'
   expect(headings).toMatch(/^\uFEFF"Name","Tasks solved","Tasks","Questions right",.*"2\. .*: tasks solved \(1\)",/);
   expect(line).toMatch(/^"Bo",0,2,0,0,0,2,0,0,5,"2027-01-0\d \d\d:\d\d",".*","bo",,,0,0$/);
   expect(setCsvOf(lessons, rows, 'ko').split('\r\n')[0]!.split('","')).toHaveLength(headings!.split('","').length);
+});
+
+test("a hand-in for another set is noted, even if it has only this set's lessons", () => {
+  const rows = rowsOf({ late: handInText({ ...setOf(MONDAY, solved(one, 'Ada')), lessons: ['one.a', 'stray.c'] }) });
+  expect(studentsOf(lessons, rows, 'en')[0]!.remarks[0]).toMatch(/^late is for other homework/);
 });
 
 test('of two hand-ins for one lesson, the notes say which is later', () => {

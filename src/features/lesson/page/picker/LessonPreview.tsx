@@ -13,7 +13,13 @@ export function LessonPreview({ entry, chapter }: { readonly entry: CatalogEntry
   const [{ t }, { t: tLesson }] = [useTexts('lessonPicker'), useTexts('lesson')];
   const language = useLanguage();
   const [lesson, setLesson] = useState<LoadedLesson | 'failed'>();
-  useEffect(() => void loadLesson(entry.id).then(setLesson, () => setLesson('failed')), [entry]);
+  useEffect(() => {
+    let isShown = true;
+    void loadLesson(entry.id)
+      .catch(() => 'failed' as const)
+      .then((loaded) => isShown && setLesson(loaded));
+    return () => void (isShown = false);
+  }, [entry]);
   const steps = typeof lesson === 'object' ? textIn(lesson, language).steps : [];
   return (
     <section className="lesson-picker__preview" aria-label={t('preview')}>
