@@ -27,9 +27,9 @@ export function socketPort(url: string, listener: HostListener): HostPort {
     if (!isClosed) listener.message(JSON.parse(text) as HostMessage);
   };
   const send = (message: ViewerMessage): void => socket.send(JSON.stringify(message));
-  setTimeout(() => socket.readyState === WebSocket.CONNECTING && socket.close(), CONNECT_MS);
+  const timeout = setTimeout(() => socket.close(), CONNECT_MS);
   socket.binaryType = 'arraybuffer';
-  socket.onopen = () => waiting.splice(0).forEach(send);
+  socket.onopen = () => (clearTimeout(timeout), waiting.splice(0).forEach(send));
   socket.onmessage = ({ data }: MessageEvent<string | ArrayBuffer>) => inOrder(() => receive(data));
   socket.onclose = ({ reason }) => inOrder(() => listener.failed(reason || 'the connection was lost'));
   return {

@@ -1,7 +1,7 @@
 import { deflateRawSync } from 'node:zlib';
 import type { ChroniclePlace, Passage } from './chronicle.ts';
 import { Frames, KEPT_MS, type SharedFrame } from './frames.ts';
-import { withRecentHistory } from './recent-history.ts';
+import { RECENT_US, withRecentHistory } from './recent-history.ts';
 
 /** The next step waits until a frame has been paid for at this rate, but no longer than `MAX_WAIT_MS`. */
 const BYTES_PER_MS = 30;
@@ -34,6 +34,11 @@ export class CompactFrames extends Frames {
   /** Makes the next step due now. */
   hurry(): void {
     this.stepAtMs = -Infinity;
+  }
+
+  /** After the clock has jumped, a cached opening would need a second frame that is as large. */
+  override after(place: ChroniclePlace | undefined, sinceUs: number, readOnly?: boolean): SharedFrame {
+    return super.after(place, place ? sinceUs : this.serverHost.nowUs - RECENT_US, readOnly);
   }
 
   protected override read(place: ChroniclePlace): Passage {

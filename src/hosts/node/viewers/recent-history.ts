@@ -3,7 +3,7 @@ import { SECOND_US } from '../../../protocol/time.ts';
 import type { Passage } from './chronicle.ts';
 
 /** The history reaches back by both of these. The stage draws 50 seconds of heartbeats from it. */
-const RECENT_US = 60 * SECOND_US;
+export const RECENT_US = 60 * SECOND_US;
 const RECENT_CHANGES = 2_000;
 
 /**
