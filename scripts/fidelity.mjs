@@ -1,4 +1,4 @@
-// node scripts/fidelity.mjs: copies every `Differs: …` note from the docstrings in src/ into docs/FIDELITY.md, grouped
+// node scripts/fidelity.mjs: copies every `Differs: …` note from the docstrings in src/ into docs/APPENDIX.md, grouped
 // by component. It also lists the `Support` declarations. Run it after you add or change either.
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -7,7 +7,7 @@ import { listItem } from './markdown-list.mjs';
 import { runTs } from './run-ts.mjs';
 import { root } from './setup.mjs';
 
-const page = join(root, 'docs', 'FIDELITY.md');
+const page = join(root, 'docs', 'APPENDIX.md');
 const begins = '<!-- Written by scripts/fidelity.mjs from here -->\n';
 const ends = '<!-- to here -->\n';
 
@@ -83,7 +83,7 @@ export function freshPage(text = readFileSync(page, 'utf8')) {
   const from = text.indexOf(begins) + begins.length;
   const to = text.indexOf(ends);
   if (from < begins.length || to < from)
-    throw new Error('docs/FIDELITY.md is missing the comments that mark its generated sections');
+    throw new Error('docs/APPENDIX.md is missing the comments that mark its generated sections');
   return `${text.slice(0, from)}\n${chaptersOfDifferences()}\n${text.slice(to)}`;
 }
 

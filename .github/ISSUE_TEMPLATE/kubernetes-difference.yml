@@ -3,7 +3,7 @@ description: Kubeglass behaves differently from a real cluster.
 body:
   - type: markdown
     attributes:
-      value: Kubeglass simulates Kubernetes v1.32 to v1.37. The known differences are in docs/FIDELITY.md.
+      value: Kubeglass simulates Kubernetes v1.32 to v1.37. The known differences are in docs/FIDELITY.md and docs/APPENDIX.md.
   - type: textarea
     id: steps
     attributes:

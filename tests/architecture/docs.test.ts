@@ -84,17 +84,17 @@ test('the ten files in the example in ARCHITECTURE.md contain the functions that
   }
 });
 
-test('FIDELITY.md lists the current Differs notes (to update it, run node scripts/fidelity.mjs)', () => {
-  expect(read('docs/FIDELITY.md')).toBe(freshPage());
+test('APPENDIX.md lists the current Differs notes (to update it, run node scripts/fidelity.mjs)', () => {
+  expect(read('docs/APPENDIX.md')).toBe(freshPage());
 });
 
-test('FIDELITY.md lists the current Support declarations (to update it, run node scripts/fidelity.mjs)', async () => {
+test('APPENDIX.md lists the current Support declarations (to update it, run node scripts/fidelity.mjs)', async () => {
   // Vitest caches the result of `import.meta.glob`, so that wouldn't find a new file.
   const files = sourceFiles().filter((file) => /^simulation\/.*support\.ts$/.test(file));
   const modules: Record<string, Record<string, unknown>> = {};
   for (const file of files)
     modules[`../src/${file}`] = (await import(join(sourceRoot, file))) as Record<string, unknown>;
-  expect(read('docs/FIDELITY.md')).toBe(withSupportList(read('docs/FIDELITY.md'), modules));
+  expect(read('docs/APPENDIX.md')).toBe(withSupportList(read('docs/APPENDIX.md'), modules));
 });
 
 test('MODULES.md lists every module of the page', () => {

@@ -1,4 +1,4 @@
-// Builds the part of docs/FIDELITY.md that lists every `Support` declaration. `node scripts/fidelity.mjs` writes it.
+// Builds the part of docs/APPENDIX.md that lists every `Support` declaration. `node scripts/fidelity.mjs` writes it.
 import { listItem } from '../../scripts/markdown-list.mjs';
 import { splitNames, Support } from '../../src/simulation/contracts/support.ts';
 
@@ -27,7 +27,7 @@ function section(path: string, { declaration }: Support): string {
 /** The page with its list of declarations brought up to date. Throws if the marker comments are missing. */
 export function withSupportList(page: string, modules: Modules): string {
   const [from, to] = [page.indexOf(BEGINS), page.indexOf(ENDS)];
-  if (from < 0 || to < from) throw new Error('docs/FIDELITY.md is missing the comments that mark its declarations');
+  if (from < 0 || to < from) throw new Error('docs/APPENDIX.md is missing the comments that mark its declarations');
   const sections = Object.keys(modules)
     .sort()
     .flatMap((path) =>

@@ -6,7 +6,7 @@ type Consequences = Readonly<Record<Names, string>>;
 
 /** What a reader does with each field, annotation or option that the real program accepts. */
 export interface SupportDeclaration {
-  /** The heading in docs/FIDELITY.md, such as `curl options`. */
+  /** The heading in docs/APPENDIX.md, such as `curl options`. */
   readonly title: string;
   /** How a note refers to an entry, such as `curl --http2`. By default, the name alone. */
   readonly label?: (name: string) => string;
@@ -61,7 +61,7 @@ export function isNewNote(reader: object, note: string): boolean {
 
 export const splitNames = (names: Names = ''): string[] => names.split(/\s+/).filter((name) => name !== '');
 
-/** Export instances from a file whose name ends with `support.ts`, so that docs/FIDELITY.md lists them. */
+/** Export instances from a file whose name ends with `support.ts`, so that docs/APPENDIX.md lists them. */
 export class Support {
   readonly declaration: SupportDeclaration;
   private readonly entries = new Map<string, Entry>();
