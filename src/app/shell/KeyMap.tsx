@@ -26,7 +26,8 @@ const MAP: Readonly<Record<KeyPlace, Readonly<Record<string, readonly string[]>>
   steps: { move: ['←', '↑', '↓', '→'], leave: ['Esc'] },
   stage: {
     walk: ['←', '↑', '↓', '→'],
-    inspect: ['Enter', SPACE],
+    inspect: [SPACE],
+    inside: ['Enter'],
     power: ['P'],
     delete: ['Delete'],
     menu: ['Shift F10'],
