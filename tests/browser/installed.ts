@@ -42,6 +42,8 @@ export async function pack(): Promise<string> {
 export async function installed(from: string): Promise<string> {
   const folder = emptyFolder();
   writeFileSync(join(folder, 'package.json'), '{"name":"class","private":true}');
+  // npm 12 refuses a git URL without this setting. See "Install from git" in docs/INSTALL.md.
+  if (from.startsWith('git+')) writeFileSync(join(folder, '.npmrc'), 'allow-git=root\n');
   await sh(folder, 'npm', 'install', from);
   return folder;
 }
