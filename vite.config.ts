@@ -11,6 +11,7 @@ import { lessonCatalog } from './scripts/lesson-catalog-plugin.ts';
 import { isLessonPageFile } from './scripts/lesson-pages/addresses.ts';
 import { lessonPages } from './scripts/lesson-pages/plugin.ts';
 import { licences } from './scripts/licences-plugin.mjs';
+import { manual } from './scripts/manual/plugin.ts';
 import { pageChunks, workerChunks } from './scripts/shared-chunks.ts';
 import { buildSingleFile } from './scripts/single-file.ts';
 import { SINGLE_FILE } from './src/app/ui/single-file.ts';
@@ -170,7 +171,7 @@ const scripts: Plugin = {
     copyFileSync('src/embed/stage.ts', join(dist, 'stage.d.ts'));
     bundled.write(join(dist, 'licences.txt'));
     const licenses = readFileSync(join(dist, 'licences.txt'), 'utf8');
-    const options = { plugins: [react(), lessonCatalog], treeshake, policy: contentSecurityPolicy, licenses };
+    const options = { plugins: [react(), lessonCatalog, manual], treeshake, policy: contentSecurityPolicy, licenses };
     writeFileSync(join(dist, SINGLE_FILE), await buildSingleFile(options));
   },
 };
@@ -198,6 +199,7 @@ export default defineConfig({
     react(),
     lessonCatalog,
     lessonPages(),
+    manual,
     policyMeta,
     simulationFirst,
     compileHints,
@@ -220,7 +222,7 @@ export default defineConfig({
     assetsInlineLimit: 0,
     rolldownOptions: {
       treeshake,
-      input: ['index.html', 'notes.html'],
+      input: ['index.html', 'notes.html', 'manual.html'],
       // The nested builds take most of the time by design.
       checks: { pluginTimings: false },
       output: { codeSplitting: { groups: initialChunks } },

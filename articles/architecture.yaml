@@ -1,4 +1,4 @@
-# The chapter "Architecture". docs/LESSONS.md describes the fields.
+# The chapter "Architecture". docs/COURSE.md describes the fields.
 api-server:
   lead:
     en: "**The API server checks every change to a cluster before it's stored.** It asks who sent the request, whether they're allowed to, and whether the object is valid and meets the cluster's policies. The error message tells you which check failed."

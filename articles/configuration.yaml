@@ -1,4 +1,4 @@
-# "Configuration and storage". docs/LESSONS.md describes the fields.
+# "Configuration and storage". docs/COURSE.md describes the fields.
 settings:
   lead:
     en: "**A ConfigMap keeps an app's settings outside its image, and a Secret does the same for passwords.** A pod can read either one as environment variables or as files. That choice decides whether a running pod sees a later change."

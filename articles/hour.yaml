@@ -1,4 +1,4 @@
-# The tour and "Kubernetes in an hour". docs/LESSONS.md describes the fields.
+# The tour and "Kubernetes in an hour". docs/COURSE.md describes the fields.
 first-visit:
   lead:
     en: "**You tell Kubernetes what should run, and it keeps it running.** Ask for three copies of an app, cut the power to one of the machines, and the cluster starts a replacement without being told."

@@ -1,4 +1,4 @@
-# The chapter "Networking". docs/LESSONS.md describes the fields.
+# The chapter "Networking". docs/COURSE.md describes the fields.
 kube-proxy:
   lead:
     en: "**kube-proxy makes a Service's IP address work, but no traffic passes through it.** On each node, it writes rules that tell the Linux kernel which pods are behind that address. The kernel then forwards the packets by itself."

@@ -1,4 +1,4 @@
-# Operating a cluster. docs/LESSONS.md describes the fields.
+# Operating a cluster. docs/COURSE.md describes the fields.
 line-cut:
   lead:
     en: "**A node that loses contact with the control plane keeps running its containers.** Kubernetes can't tell that from a dead node, so after about six minutes it starts replacements elsewhere. More containers are then running than you asked for."

@@ -1,4 +1,4 @@
-# Models of real outages. docs/LESSONS.md describes the fields.
+# Models of real outages. docs/COURSE.md describes the fields.
 outage-probes:
   lead:
     en: "**A health check that restarts busy containers can turn the loss of one pod into an outage.** Each restart sends more traffic to the pods that are left, until they fail the check too. The cycle can continue long after its trigger is gone."

@@ -1,4 +1,4 @@
-# The chapter "Scheduling". docs/LESSONS.md describes the fields.
+# The chapter "Scheduling". docs/COURSE.md describes the fields.
 pending:
   lead:
     en: "**A pod usually stays Pending because no node can take it.** Often, no single node has as much unreserved CPU or memory as the pod asks for. `kubectl describe pod` tells you why the nodes were rejected."

@@ -1,4 +1,4 @@
-# The chapter "Workloads". docs/LESSONS.md describes the fields.
+# The chapter "Workloads". docs/COURSE.md describes the fields.
 multi-container:
   lead:
     en: "**The containers in a pod run on one node and share one IP address, so they reach each other on localhost.** An init container prepares something and exits before the app starts. A sidecar keeps running next to the app, for example to ship its logs."

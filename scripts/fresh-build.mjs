@@ -10,11 +10,14 @@ const stamp = join(root, 'node_modules', '.cache', 'kubeglass', 'build-stamp');
 const inputs = [
   'index.html',
   'notes.html',
+  'manual.html',
+  'CHANGELOG.md',
   'package.json',
   'package-lock.json',
   'vite.config.ts',
   'scripts/licences-plugin.mjs',
   'scripts/lesson-pages',
+  'scripts/manual',
   'scripts/first-picture',
   'scripts/lesson-pictures',
   'scripts/lesson-catalog-plugin.ts',
@@ -25,6 +28,7 @@ const inputs = [
   'scripts/single-file.ts',
   'answers',
   'articles',
+  'docs',
   'lessons',
   'tsconfig',
   'public',
@@ -62,7 +66,7 @@ export function fingerprint(folder = root, env = process.env) {
 }
 
 /** The import rules keep these out of the server and the worker. */
-export const PAGE_ONLY = /^src[\\/](app|features[\\/][^\\/]+[\\/](page|tests))[\\/]/;
+export const PAGE_ONLY = /^src[\\/](app|manual|features[\\/][^\\/]+[\\/](page|tests))[\\/]/;
 
 /**
  * Vite's `define` for the build ID that sessions and hand-ins record. It hashes the code that replays and grades them,

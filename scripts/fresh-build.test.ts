@@ -20,7 +20,8 @@ test.each([
   ['scripts/lesson-pages/pages.ts', true],
   ['scripts/lesson-catalog-plugin.ts', true],
   ['scripts/lesson-pages/plugin.slow.test.ts', false],
-  ['docs/INSTALL.md', false],
+  ['docs/INSTALL.md', true],
+  ['CONTRIBUTING.md', false],
 ])('editing %s makes the build stale: %s', (path, isStale) => {
   const { folder, write } = checkout();
   write(path, 'before');

@@ -1,2 +1,4 @@
-// The entry of kubeglass.html (see scripts/single-file.ts), which is both the page and its presenter window.
-void (new URLSearchParams(location.search).has('notes') ? import('./notes.tsx') : import('./main.tsx'));
+// The entry of kubeglass.html (see scripts/single-file.ts), which is the page, its presenter window and its manual.
+const parameters = new URLSearchParams(location.search);
+if (parameters.has('manual')) void import('./manual/main.ts');
+else void (parameters.has('notes') ? import('./notes.tsx') : import('./main.tsx'));

@@ -1,4 +1,4 @@
-// Reads the short answers in answers/TOPIC.md and their translations. docs/LESSONS.md describes the files.
+// Reads the short answers in answers/TOPIC.md and their translations. docs/COURSE.md describes the files.
 import { load } from 'js-yaml';
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';

@@ -1,4 +1,4 @@
-// What a lesson's page has besides the lesson's own text. docs/LESSONS.md describes the files.
+// What a lesson's page has besides the lesson's own text. docs/COURSE.md describes the files.
 import { load } from 'js-yaml';
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';

@@ -12,6 +12,7 @@ export const themeCss = (): string =>
 
 /** The app's `@font-face` rules for a style sheet in `lessons/`, given the paths of the built files. */
 export const fontCss = (files: readonly string[]): string =>
-  (uiFile('base.css').match(/@font-face \{.*?\}/gs) ?? [])
-    .join('\n')
-    .replace(/@fontsource.*\/(.+)\.woff2/g, (_, name: string) => `../${files.find((file) => file.includes(name))}`);
+  uiFile('fonts.css').replace(
+    /@fontsource.*\/(.+)\.woff2/g,
+    (_, name: string) => `../${files.find((file) => file.includes(name))}`,
+  );

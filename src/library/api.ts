@@ -1,6 +1,6 @@
 // The types of `import … from 'kubeglass'`. This file imports nothing, because the package ships it as it is.
 
-/** A cluster and what happens in it. docs/SCENARIOS.md in the repository lists all fields. */
+/** A cluster and what happens in it. The manual lists all fields under Scenarios (docs/SCENARIOS.md). */
 export interface Scenario {
   /** The number of worker nodes, named `node-1`, `node-2` and so on, or a list of node groups. Default: 3. */
   readonly nodes?: number | readonly object[];
@@ -9,7 +9,7 @@ export interface Scenario {
   readonly kubernetesVersion?: string;
   /** The same seed and the same calls give the same results. Default: `kubeglass`. */
   readonly seed?: string | number;
-  /** What applications cost, need and call. docs/IMAGES.md lists the fields. */
+  /** What applications cost, need and call. The manual lists the fields under Container images (docs/IMAGES.md). */
   readonly behaviors?: readonly object[];
   /** YAML to apply once the nodes are Ready. */
   readonly manifests?: string;
@@ -39,7 +39,7 @@ export interface RunOptions {
   readonly timeout?: string;
 }
 
-/** docs/SCRIPTING.md in the repository lists the target and the effect of each one. */
+/** The manual lists the target and the effect of each one under Faults (docs/SCRIPTING.md). */
 export type Fault =
   | 'power-off'
   | 'shutdown'

@@ -2,6 +2,7 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join, posix } from 'node:path';
 import { expect, test } from 'vitest';
 import { freshPage } from '../../scripts/fidelity.mjs';
+import { anchorOf } from '../../scripts/manual/pages.ts';
 import { withSupportList } from '../harness/support-list.ts';
 import { importTable } from './import-table.ts';
 import { repository, sourceFiles, sourceRoot } from './sources.ts';
@@ -28,12 +29,7 @@ const withoutCodeBlocks = (text: string): string => text.replace(/^```.*?^```/gm
 
 /** The anchors that GitHub creates for a page's headings. */
 const anchorsOf = (text: string): string[] =>
-  [...withoutCodeBlocks(text).matchAll(/^#+ (.*)$/gm)].map(([, heading]) =>
-    heading!
-      .toLowerCase()
-      .replace(/[^\p{L}\p{N} _-]/gu, '')
-      .replace(/ /g, '-'),
-  );
+  [...withoutCodeBlocks(text).matchAll(/^#+ (.*)$/gm)].map(([, heading]) => anchorOf(heading!));
 
 /** A page's links and images, except external ones. Each target is a path from the repository's root. */
 const linksOf = (page: string) =>

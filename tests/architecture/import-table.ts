@@ -283,9 +283,10 @@ export const importTable: readonly Room[] = [
     packages: [...ui, 'workbox-window', 'zod'],
   },
   { room: 'embed', mayImport: [], packages: [] },
+  { room: 'manual', mayImport: ['app/search/words.ts'], packages: ['minisearch', 'stemmer'] },
   { room: 'offline', mayImport: [], packages: ['workbox-core', 'workbox-precaching'] },
   // Only main.tsx: it mounts the app and hands it the worker.
-  { room: '', mayImport: ['app/**', 'features', 'hosts/worker', 'protocol'], packages: ui },
+  { room: '', mayImport: ['app/**', 'features', 'hosts/worker', 'manual', 'protocol'], packages: ui },
 ];
 
 /**

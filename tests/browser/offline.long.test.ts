@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { dist } from '../../scripts/fresh-build.mjs';
+import { openManual } from './manual.ts';
 import { Kubeglass } from './page.ts';
 import { command, isReady, state } from './steps.ts';
 
@@ -28,6 +29,7 @@ test('the page works without a network after its first load, and a newer build w
   await page.reload();
   await isReady(page);
   // What the first visit never loaded is there too.
+  await (await openManual(page)).close();
   await page.getByRole('tab', { name: 'Manifest' }).click();
   await page.getByRole('textbox', { name: 'Manifest' }).waitFor();
   expect((await command(page, { type: 'kubectl', line: 'create namespace kept' }))?.exitCode).toBe(0);

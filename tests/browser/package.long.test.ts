@@ -6,6 +6,7 @@ import { build } from 'vite';
 import { expect, onTestFinished, test } from 'vitest';
 import { serveFolder } from '../../src/hosts/node/static-server.ts';
 import { installed, pack, served, sh } from './installed.ts';
+import { openManual } from './manual.ts';
 import { sharedBrowser } from './shared-browser.ts';
 
 const LESSON = join(import.meta.dirname, '../../lessons/3-scheduling/06-scale-out.md');
@@ -33,6 +34,7 @@ test('a packed file, installed in a clean folder, serves a page and a cluster, w
   page.on('pageerror', (error) => complaints.push(error.message));
   await page.goto(address);
   await page.getByRole('group', { name: 'node-2' }).first().waitFor();
+  await (await openManual(page)).close();
   await page.goto('about:blank');
   await page.goto(address + new URL(link).hash);
   await page.getByRole('button', { name: /^web-/ }).first().waitFor();

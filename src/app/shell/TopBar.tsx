@@ -8,6 +8,7 @@ import { openRail, toggleColumn } from './column/panes.ts';
 import { Logo } from './Logo.tsx';
 import { Rail } from './rail/Rail.tsx';
 import { Icon, IconButton, Menu, type MenuItem } from '../ui/index.ts';
+import { openManual } from '../ui/manual.ts';
 import { isSingleFile, SINGLE_FILE } from '../ui/single-file.ts';
 import { systemTheme } from '../theme.ts';
 import { ScenarioMenu } from './ScenarioMenu.tsx';
@@ -99,6 +100,7 @@ function MoreMenu({ actions }: { readonly actions: PageActions }) {
     { id: 'column', label: t(settings.columnCollapsed ? 'showGuide' : 'hideGuide'), onSelect: toggleColumn },
     { id: 'theme', label: t('switchTheme'), onSelect: () => settings.change({ theme: otherTheme(settings.theme) }) },
     { id: 'keys', label: t('keyMap'), shortcut: '?', onSelect: actions.keyMap },
+    { id: 'manual', label: t('manual'), onSelect: openManual },
   ];
   // The npm package, which `kubeglass serve` runs from, leaves the single file out.
   if (!isSingleFile() && !import.meta.env.DEV && !store().options.attach)

@@ -2,7 +2,7 @@
 const PATIENCE_MS = 3_000;
 
 /**
- * Resolves when text can be drawn and measured in these typefaces of base.css, so that nothing moves when they arrive.
+ * Resolves when text can be drawn and measured in these typefaces of fonts.css, so that nothing moves when they arrive.
  * Call it after the style sheet has loaded. It never rejects.
  */
 export function loadTypefaces(families: readonly string[] = ['Inter', 'JetBrains Mono']): Promise<unknown> {

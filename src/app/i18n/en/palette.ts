@@ -38,5 +38,6 @@ export const palette = {
     dark: 'Theme: dark',
     system: 'Theme: system',
     keys: 'Keyboard',
+    manual: 'Manual',
   },
 } as const;

@@ -116,6 +116,7 @@ export const shell = {
   switchTheme: 'Switch between light and dark',
   scenario: 'Scenario',
   keyMap: 'Keyboard',
+  manual: 'Manual',
   downloadApp: 'Download Kubeglass as one file',
   keyPlaces: {
     anywhere: 'Anywhere',
@@ -153,6 +154,7 @@ export const shell = {
     stage: {
       walk: 'Move to the next item',
       inspect: 'Inspect',
+      inside: 'Look inside',
       power: 'Power a node off or on; stop or start a component',
       delete: 'Delete a pod',
       menu: 'Open the actions menu',

@@ -40,5 +40,6 @@ export const palette: Translation<typeof english> = {
     dark: '테마: 어둡게',
     system: '테마: 시스템 설정',
     keys: '키보드',
+    manual: '설명서(영문)',
   },
 };

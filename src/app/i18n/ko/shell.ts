@@ -119,6 +119,7 @@ export const shell: Translation<typeof english> = {
   switchTheme: '밝은 테마와 어두운 테마 전환',
   scenario: '시나리오',
   keyMap: '키보드',
+  manual: '설명서(영문)',
   downloadApp: 'Kubeglass를 파일 하나로 내려받기',
   keyPlaces: {
     anywhere: '어디서나',
@@ -151,6 +152,7 @@ export const shell: Translation<typeof english> = {
     stage: {
       walk: '옆 항목으로 이동',
       inspect: '살펴보기',
+      inside: '내부 보기',
       power: '노드 전원 끄기·켜기, 컴포넌트 중지·시작',
       delete: '파드 삭제',
       menu: '작업 메뉴 열기',

@@ -3,6 +3,7 @@ import { viewNames, type ViewName } from '../../../protocol/teaching/views.ts';
 import { translate, type useTexts } from '../../i18n/index.ts';
 import { canComparePlatforms, navigate, store, type Settings } from '../../state/index.ts';
 import { stepClock } from '../../state/time/close-look.ts';
+import { openManual } from '../../ui/manual.ts';
 import { startPreset } from '../cluster-editor/start-preset.ts';
 import { action, type Choice, type PageActions } from './choice.ts';
 
@@ -112,5 +113,6 @@ function pageChoices(t: Translate, actions: PageActions): Choice[] {
     action('theme-dark', t('actions.dark'), change({ theme: 'dark' }), ['theme', 'dark']),
     action('theme-system', t('actions.system'), change({ theme: 'system' }), ['theme', 'system']),
     { ...action('keys', t('actions.keys'), actions.keyMap, ['keyboard', 'shortcuts', 'help']), shortcut: '?' },
+    action('manual', t('actions.manual'), openManual, ['manual', 'documentation', 'docs', 'help']),
   ];
 }

@@ -1,4 +1,4 @@
-// What `kubeglass check` prints. docs/CHECK.md describes the JSON.
+// What `kubeglass check` prints. docs/CHECK-REFERENCE.md describes the JSON.
 import { english } from '../../../diagnosis/english/index.ts';
 import type { CauseId, Fix, Mistake, Side } from '../../../diagnosis/model.ts';
 import { listText, present } from '../../../diagnosis/sides.ts';

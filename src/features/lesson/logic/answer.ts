@@ -1,6 +1,6 @@
 import type { LessonLanguage } from './lesson.ts';
 
-/** A short answer to a common question, in one language. docs/LESSONS.md describes the files in `answers/`. */
+/** A short answer to a common question, in one language. docs/COURSE.md describes the files in `answers/`. */
 export interface Answer {
   readonly id: string;
   readonly question: string;

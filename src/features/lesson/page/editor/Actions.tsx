@@ -5,6 +5,7 @@ import { EarlierDrafts } from '../../../../app/panels/editor/EarlierDrafts.tsx';
 import { store } from '../../../../app/state/index.ts';
 import { Interrupted } from '../../../../app/state/session/index.ts';
 import { Button } from '../../../../app/ui/index.ts';
+import { ManualLink } from '../../../../app/ui/ManualLink.tsx';
 import { pageAddress } from '../../../../app/ui/page-address.ts';
 import { AddImage } from './AddImage.tsx';
 import { currentCluster, withCluster } from './current-cluster.ts';
@@ -42,6 +43,7 @@ export function StartActions({
   };
   return (
     <div className="lesson-editor__start">
+      <ManualLink place="lesson-format">{t('format')}</ManualLink>
       <Button onClick={startNew}>{t('new')}</Button>
       <Button onClick={() => pickLesson()}>{t('open')}</Button>
       <Button onClick={() => void takeCluster()}>{t('cluster.label')}</Button>

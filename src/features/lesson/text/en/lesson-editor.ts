@@ -2,6 +2,7 @@
 export const lessonEditor = {
   title: 'Write a lesson',
   tabs: { source: 'Lesson', translation: 'Translation', preview: 'Preview' },
+  format: 'Lesson format',
   new: 'New',
   open: 'Open…',
   close: 'Close',

@@ -4,6 +4,7 @@ import type { Translation } from '../../../../app/i18n/translation.ts';
 export const lessonEditor: Translation<typeof english> = {
   title: '레슨 작성',
   tabs: { source: '레슨', translation: '번역', preview: '미리 보기' },
+  format: '레슨 형식(영문)',
   new: '새 레슨',
   open: '열기…',
   close: '닫기',
