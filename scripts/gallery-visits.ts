@@ -24,6 +24,21 @@ const advanceBy = (page: Page, seconds: number): Promise<void> =>
 
 export const visits: readonly Visit[] = [
   {
+    name: 'hour',
+    async play(page) {
+      await page.getByRole('tab', { name: 'Learn' }).click();
+      await page.getByText('Kubernetes in an hour').first().waitFor();
+    },
+  },
+  {
+    name: 'question',
+    async play(page) {
+      await page.keyboard.press('Control+k');
+      await page.getByRole('dialog', { name: 'Command palette' }).getByRole('combobox').fill('Why is my pod Pending?');
+      await page.getByText('Show me').first().waitFor();
+    },
+  },
+  {
     name: 'pull-out',
     async play(page) {
       await page.getByRole('group', { name: 'kube-scheduler', exact: true }).press('p');
