@@ -43,12 +43,12 @@ export function StartActions({
   };
   return (
     <div className="lesson-editor__start">
-      <ManualLink place="lesson-format">{t('format')}</ManualLink>
       <Button onClick={startNew}>{t('new')}</Button>
       <Button onClick={() => pickLesson()}>{t('open')}</Button>
       <Button onClick={() => void takeCluster()}>{t('cluster.label')}</Button>
       <AddImage onMessage={onMessage} />
       <EarlierDrafts draft={drafts[file]} />
+      <ManualLink place="lesson-format">{t('format')}</ManualLink>
     </div>
   );
 }
