@@ -24,6 +24,14 @@ const advanceBy = (page: Page, seconds: number): Promise<void> =>
 
 export const visits: readonly Visit[] = [
   {
+    name: 'node-death',
+    async play(page) {
+      await click(page, 'Power off node-2');
+      await page.getByRole('button', { name: 'Skip the wait' }).waitFor();
+      await page.getByText('marks it NotReady').first().waitFor();
+    },
+  },
+  {
     name: 'hour',
     async play(page) {
       await page.getByRole('tab', { name: 'Learn' }).click();

@@ -33,14 +33,6 @@ const apply = (seconds, manifest) => at(seconds, { type: 'apply', manifest });
 /** One session per picture. `view` is the view of the stage. */
 const scenes = [
   {
-    name: 'node-death',
-    atSeconds: 130,
-    commands: [
-      apply(30, deployment('web', 6, 'nginx:1.27')),
-      at(60, { type: 'fault', fault: 'power-off', target: 'node-2' }),
-    ],
-  },
-  {
     name: 'rollout',
     atSeconds: 80,
     view: 'history',

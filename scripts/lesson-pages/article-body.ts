@@ -6,7 +6,8 @@ import { fill, fillAll, type Values } from '../../src/features/lesson/logic/valu
 import { appPath } from './addresses.ts';
 import type { CourseLesson } from './course.ts';
 import { figureHtml } from './figure.ts';
-import { blockHtml, codeHtml, fold, inlineHtml, link, type TextContext } from './html.ts';
+import { blockHtml, codeHtml, fold, inlineHtml, type TextContext } from './html.ts';
+import { link } from './tags.ts';
 import { stillsName, type Recording } from './recording.ts';
 import { texts } from './texts.ts';
 

@@ -1,5 +1,6 @@
 import { styleNonce } from '../../src/app/ui/style-nonce.ts';
-import { escapeHtml, link, markdownHtml, tag, type TextContext } from './html.ts';
+import { markdownHtml, type TextContext } from './html.ts';
+import { escapeHtml, link, tag } from './tags.ts';
 import type { Still, Stills } from './recording.ts';
 import { texts } from './texts.ts';
 import { themeCss } from './theme.ts';

@@ -2,7 +2,7 @@ import type { LessonLanguage } from '../../src/features/lesson/logic/lesson.ts';
 import { HOUR } from '../../src/features/lesson/page/course/paths.ts';
 import { pathOf, rootFrom } from './addresses.ts';
 import { descriptionOf, textIn, type CourseLesson } from './course.ts';
-import { escapeHtml, link, tag } from './html.ts';
+import { escapeHtml, link, tag } from './tags.ts';
 import { texts } from './texts.ts';
 
 /** The first hour, or else the lesson's chapter. */

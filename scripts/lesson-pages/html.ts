@@ -3,17 +3,7 @@ import { inlineOf } from '../../src/features/lesson/logic/format/markdown.ts';
 import type { Inline, LessonLanguage, Span, TextBlock } from '../../src/features/lesson/logic/lesson.ts';
 import { fill, fillInline, type Values } from '../../src/features/lesson/logic/values.ts';
 import { appPath } from './addresses.ts';
-
-export const escapeHtml = (text: string): string => text.replace(/[&<>"']/g, (char) => `&#${char.charCodeAt(0)};`);
-
-/** An opening tag. */
-export function tag(name: string, attributes: Record<string, string>): string {
-  const pairs = Object.entries(attributes).map(([key, value]) => ` ${key}="${escapeHtml(value)}"`);
-  return `<${name}${pairs.join('')}>`;
-}
-
-export const link = (href: string, text: string, attributes: Record<string, string> = {}): string =>
-  `${tag('a', { href, ...attributes })}${escapeHtml(text)}</a>`;
+import { escapeHtml, tag } from './tags.ts';
 
 export const fold = (label: string, html: string, className: string): string =>
   `<details class="${className}"><summary>${escapeHtml(label)}</summary>\n${html}\n</details>`;

@@ -2,7 +2,8 @@ import { createMatcher, splitAtTerms } from '../../src/app/guide/glossary/matche
 import { glossary as en } from '../../src/app/i18n/en/glossary.ts';
 import { glossary as ko } from '../../src/app/i18n/ko/glossary.ts';
 import type { LessonLanguage } from '../../src/features/lesson/logic/lesson.ts';
-import { escapeHtml, fold } from './html.ts';
+import { fold } from './html.ts';
+import { escapeHtml } from './tags.ts';
 import { texts } from './texts.ts';
 
 /** The glossary's entries for the terms in an article's prose, folded. A reader may not have read any other article. */

@@ -1,6 +1,7 @@
 import { join } from 'node:path';
 import type { Plugin } from 'vite';
-import { CONTENTS, readManual } from './pages.ts';
+import { readManual } from './manual.ts';
+import { CONTENTS } from './markdown.ts';
 import { webpOf } from './webp.ts';
 
 const root = join(import.meta.dirname, '..', '..');
@@ -14,9 +15,11 @@ export const manual: Plugin = {
   enforce: 'pre',
   async load(id) {
     if (!id.endsWith(`/${CONTENTS}?manual`)) return undefined;
-    const pages = readManual(root);
-    for (const { file } of pages) this.addWatchFile(join(root, file));
-    const pieces = JSON.stringify(pages).split(IMAGE_PATH);
+    // The project has no fixed address, but GitHub Actions says which repository it builds.
+    const { GITHUB_SERVER_URL: server, GITHUB_REPOSITORY: repository, GITHUB_SHA: commit } = process.env;
+    const built = readManual(root, server && `${server}/${repository}/tree/${commit}/`);
+    for (const { file } of built.pages) this.addWatchFile(join(root, file));
+    const pieces = JSON.stringify(built).split(IMAGE_PATH);
     const imports: string[] = [];
     for (let at = 1; at < pieces.length; at += 2) {
       imports.push(`import image${at} from ${JSON.stringify(await webpOf(join(root, pieces[at]!)))};`);

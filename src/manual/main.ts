@@ -1,80 +1,73 @@
 // The manual: manual.html, or the single file with `?manual`. Its fragment is `PAGE`, `PAGE/ANCHOR` or `search=TEXT`.
 // It imports nothing that the app starts with, because that would bring the app's code and styles along.
 import styles from './manual.css?inline';
-import { articleOf, contentsOf, element, resultsOf } from './markup.ts';
-import type { ManualPage } from './pages.ts';
+import type { Manual, ManualPage } from './pages.ts';
+import { resultsOf } from './results.ts';
 import { createManualSearch } from './search.ts';
 
-const SEARCH = 'search=';
-
-const pages = Object.values(
-  import.meta.glob<ManualPage[]>('../../docs/README.md', { query: '?manual', import: 'default', eager: true }),
-).flat();
+const { frame, pages } = Object.values(
+  import.meta.glob<Manual>('../../docs/README.md', { query: '?manual', import: 'default', eager: true }),
+)[0]!;
 
 const parameters = new URLSearchParams(location.search);
 const systemTheme = matchMedia('(prefers-color-scheme: dark)').matches ? 'dark' : 'light';
 document.documentElement.dataset['theme'] = parameters.get('theme') ?? systemTheme;
 // The single file has the app's styles, which would restyle the manual.
 document.querySelector('style')?.remove();
-const sheet = new CSSStyleSheet();
-sheet.replaceSync(styles);
-document.adoptedStyleSheets = [sheet];
+document.adoptedStyleSheets = [new CSSStyleSheet()];
+document.adoptedStyleSheets[0]!.replaceSync(styles);
+document.body.innerHTML = frame;
+const main = document.querySelector('main')!;
+const field = document.querySelector('input')!;
+const contents = document.querySelector('details')!;
 
 const isSingleFile = parameters.has('manual');
 // A host may need the rest of the query to find the single file.
 for (const name of ['manual', 'theme']) parameters.delete(name);
-const appUrl = isSingleFile ? `${location.pathname}?${parameters}` : './';
+const articles = new Map(
+  pages.map((page) => [page, Object.assign(document.createElement('article'), { innerHTML: page.html })]),
+);
+for (const parent of [document.body, ...articles.values()])
+  for (const link of parent.querySelectorAll<HTMLAnchorElement>('[data-app]'))
+    link.href = (isSingleFile ? `${location.pathname}?${parameters}` : './') + link.dataset['app'];
 
-const articles = new Map(pages.map((page, at) => [page, articleOf(page, pages[at + 1], appUrl)]));
 let search: ReturnType<typeof createManualSearch> | undefined;
+/** The page that was opened last, which an empty search shows. */
+let openPage: ManualPage = pages[0]!;
 /** The passage of the search result that is being opened. */
 let found: Element | undefined;
-
-const field = element('input', { type: 'search', placeholder: 'Search the manual' });
-const status = element('div', { className: 'unseen' });
-const contents = element('div', {});
-const fold = element('details', {}, element('summary', {}, 'Contents'), contents);
-const main = element('main', {});
-field.setAttribute('aria-label', field.placeholder);
-status.setAttribute('role', 'status');
-document.body.replaceChildren(
-  element(
-    'nav',
-    {},
-    element('a', { href: '#contents' }, 'Kubeglass manual'),
-    element('a', { href: appUrl, target: '_blank' }, 'Simulator'),
-  ),
-  element('div', { className: 'manual' }, element('aside', {}, field, status, fold), main),
-);
-
+/** Scroll positions by fragment. On Back, a browser would scroll to the fragment's heading instead. */
+const positions = new Map<string, number>();
 /** In a narrow window, manual.css puts the contents above the page, where they are folded. */
 const narrow = matchMedia('(max-width: 899px)');
-const refold = (): void => void (fold.open = !narrow.matches);
 
-function showResults(query: string): void {
-  search ??= createManualSearch(articles);
-  const results = search(query);
-  main.replaceChildren(resultsOf(results, ({ block }) => (found = block)));
-  contents.replaceChildren(...contentsOf(pages, undefined, []));
-  status.textContent = `Results: ${results.length}`;
-  document.title = `${query} | Kubeglass manual`;
+/** Shows the results for the search field's text, or else the open page. */
+function render(): void {
+  contents.open = !narrow.matches;
+  contents.querySelector('[aria-current]')?.removeAttribute('aria-current');
+  const query = field.value.trim();
+  document.title = `${query || openPage.title} | Kubeglass`;
+  const results = query ? (search ??= createManualSearch(articles))(query) : [];
+  document.querySelector('output')!.value = query && `Results: ${results.length}`;
+  if (query) return main.replaceChildren(...resultsOf(results, ({ block }) => (found = block)));
+  main.replaceChildren(articles.get(openPage)!);
+  const link = contents.querySelector(`[href="#${openPage.id}"]`);
+  link?.setAttribute('aria-current', 'page');
+  link?.parentElement!.scrollIntoView({ block: 'nearest' });
 }
 
 /** An unknown page opens the contents, and an unknown heading the top of its page. */
-function showPage(fragment: string): void {
-  const page = pages.find(({ id }) => id === fragment.split('/')[0]) ?? pages[0]!;
-  const article = articles.get(page)!;
-  if (article.isConnected) return;
-  main.replaceChildren(article);
-  contents.replaceChildren(...contentsOf(pages, page, [...article.querySelectorAll('h2')]));
-  contents.querySelector('[aria-current]')?.parentElement!.scrollIntoView({ block: 'nearest' });
-  document.title = page.part ? `${page.title} | Kubeglass manual` : page.title;
-}
-
-/** Scrolls to a heading and moves the focus there. A search result that would be out of sight is centered instead. */
-function goTo(id: string): void {
-  const heading = document.getElementById(id) ?? main.querySelector('h1')!;
-  heading.tabIndex = -1;
+function followUrl(): void {
+  const fragment = location.hash.slice(1);
+  field.value = new URLSearchParams(fragment).get('search') ?? '';
+  if (!field.value) openPage = pages.find(({ id }) => id === fragment.split('/')[0]) ?? pages[0]!;
+  render();
+  // An entry of the history has a state once it has been visited.
+  const top = history.state ? positions.get(location.hash) : undefined;
+  if (top !== undefined) requestAnimationFrame(() => scrollTo({ top }));
+  if (history.state) return;
+  history.replaceState({}, '');
+  const heading = document.getElementById(fragment) ?? main.querySelector('h1')!;
   heading.focus({ preventScroll: true });
   heading.scrollIntoView();
   main.querySelector('.manual__found')?.classList.remove('manual__found');
@@ -83,31 +76,26 @@ function goTo(id: string): void {
   found = undefined;
 }
 
-function followUrl(): void {
-  const fragment = location.hash.slice(1);
-  field.value = new URLSearchParams(fragment).get('search') ?? '';
-  refold();
-  if (field.value) showResults(field.value);
-  else showPage(fragment);
-  // An entry with a state has been visited, and the browser restores its scroll position.
-  if (history.state) return;
-  history.replaceState({}, '');
-  goTo(fragment);
-}
-
 field.addEventListener('input', () => {
-  const isSearching = location.hash.startsWith(`#${SEARCH}`);
-  // The whole search is one entry in the history, and an empty field shows the page that it began on.
-  const pageId = (history.state as { pageId?: string }).pageId ?? location.hash.slice(1);
-  history[isSearching ? 'replaceState' : 'pushState']({ pageId }, '', `#${SEARCH}${encodeURIComponent(field.value)}`);
-  if (field.value.trim()) showResults(field.value);
-  else showPage(pageId);
-  refold();
+  // The whole search is one entry in the history.
+  const method = location.hash.startsWith('#search=') ? 'replaceState' : 'pushState';
+  history[method]({}, '', `#search=${encodeURIComponent(field.value)}`);
+  render();
   scrollTo(0, 0);
 });
-field.addEventListener('keydown', ({ key, isComposing }) => {
-  if (key === 'Enter' && !isComposing) main.querySelector<HTMLElement>('.manual__results a')?.click();
+addEventListener('keydown', (event) => {
+  const first = event.target === field && field.value && !event.isComposing ? main.querySelector('a') : null;
+  if (first && event.key === 'Enter') first.click();
+  else if (first && event.key === 'ArrowDown') first.focus();
+  else if (event.key === '/' && event.target !== field) field.focus();
+  else return;
+  event.preventDefault();
 });
-narrow.addEventListener('change', refold);
+main.addEventListener('click', ({ target }) => {
+  if (target instanceof HTMLImageElement && document.fullscreenEnabled)
+    void (document.fullscreenElement ? document.exitFullscreen() : target.requestFullscreen());
+});
+narrow.addEventListener('change', () => (contents.open = !narrow.matches));
+addEventListener('scroll', () => positions.set(location.hash, scrollY));
 addEventListener('popstate', followUrl);
 followUrl();

@@ -7,6 +7,11 @@ export interface ManualPage {
   readonly title: string;
   /** The heading that lists the page in the contents. It's empty for the contents, which come first. */
   readonly part: string;
-  readonly isReference: boolean;
   readonly html: string;
+}
+
+export interface Manual {
+  /** The HTML around the open page: the top bar, the search field, the contents and an empty `<main>`. */
+  readonly frame: string;
+  readonly pages: readonly ManualPage[];
 }

@@ -2,7 +2,7 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join, posix } from 'node:path';
 import { expect, test } from 'vitest';
 import { freshPage } from '../../scripts/fidelity.mjs';
-import { anchorOf } from '../../scripts/manual/pages.ts';
+import { anchorOf } from '../../scripts/manual/markdown.ts';
 import { withSupportList } from '../harness/support-list.ts';
 import { importTable } from './import-table.ts';
 import { repository, sourceFiles, sourceRoot } from './sources.ts';

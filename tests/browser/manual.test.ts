@@ -31,7 +31,7 @@ test.each([
   await isReady(page);
   const manual = await openManual(page);
   await page.close();
-  await manual.getByRole('complementary').getByRole('link', { name: 'Using the page' }).click();
+  await manual.getByRole('complementary').getByRole('link', { name: 'Using the simulator' }).click();
   await manual.waitForFunction(() => document.querySelector('img')?.naturalWidth);
   expect(await findings(manual)).toEqual([]);
   // The app's styles would keep the page from scrolling.
@@ -39,7 +39,13 @@ test.each([
   await manual.mouse.wheel(0, 500);
   await manual.waitForFunction(() => scrollY === 500);
 
-  await manual.getByRole('searchbox').fill('print a handout');
+  await manual.getByRole('complementary').getByRole('link', { name: 'Homework', exact: true }).click();
+  await manual.getByRole('heading', { level: 1, name: 'Homework' }).waitFor();
+  await manual.goBack();
+  await manual.waitForFunction(() => scrollY === 500);
+
+  await manual.keyboard.press('/');
+  await manual.keyboard.type('print a handout');
   await manual.keyboard.press('Enter');
   expect(await manual.locator('h2:focus').textContent()).toBe('Print a handout');
   await manual.goBack();

@@ -1,6 +1,6 @@
 import { isSingleFile } from './single-file.ts';
 
-/** The places in the manual that the app links to. scripts/manual/pages.test.ts checks that they exist. */
+/** The places in the manual that the app links to. scripts/manual/manual.test.ts checks that they exist. */
 export type ManualPlace = (typeof MANUAL_PLACES)[number];
 export const MANUAL_PLACES = ['contents', 'install/install-the-package', 'lesson-format'] as const;
 

@@ -93,8 +93,8 @@ function parse(argv: readonly string[]): Job {
   const translationPath = `${path.replace(/\.md$/i, '')}.${language}.md`;
   const lessons = isSetFile(textOf(path)) ? setAt(path) : [withTranslation(lessonAt(path), translationPath)];
   const lesson = lessons[0]!;
-  if (gradebook && (csv === undefined || !lesson.graded))
-    throw new Error('--gradebook needs --csv and a graded lesson');
+  if (gradebook && csv === undefined) throw new Error('--gradebook needs --csv');
+  if (gradebook && !lesson.graded) throw new Error('--gradebook needs homework with points, such as exam tasks');
   const inputs = readInputs(words, [path, translationPath, csv ?? path]);
   if (inputs.length === 0)
     throw new Error(words.length === 0 ? 'no hand-ins given' : `no hand-ins in ${words.join(', ')}`);

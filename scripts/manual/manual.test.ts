@@ -3,23 +3,23 @@ import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { MANUAL_PLACES } from '../../src/app/ui/manual.ts';
-import { articleOf } from '../../src/manual/markup.ts';
 import { createManualSearch } from '../../src/manual/search.ts';
-import { readManual } from './pages.ts';
+import { readManual } from './manual.ts';
 
 const root = join(import.meta.dirname, '..', '..');
-const pages = readManual(root);
-const articles = new Map(pages.map((page, at) => [page, articleOf(page, pages[at + 1], './')]));
-const all = (selector: string) => [...articles.values()].flatMap((article) => [...article.querySelectorAll(selector)]);
+const { frame, pages } = readManual(root);
+const parse = (innerHTML: string) => Object.assign(document.createElement('div'), { innerHTML });
+const articles = new Map(pages.map((page) => [page, parse(page.html)]));
+const all = (selector: string) =>
+  [parse(frame), ...articles.values()].flatMap((parent) => [...parent.querySelectorAll(selector)]);
 const ids = all('[id]').map(({ id }) => id);
 
-test('every link in the built manual leads to one of its headings, to the app or to another site', () => {
-  const links = all('a').map((link) => link.getAttribute('href') ?? link.outerHTML);
+test('every link in the built manual leads to one of its headings or to another site', () => {
+  const links = all('a:not([data-app])').map((link) => link.getAttribute('href') ?? link.outerHTML);
   const inside = links.filter((href) => href.startsWith('#')).map((href) => href.slice(1));
   expect(inside).toContain('install/install-the-package');
   expect(inside.filter((id) => !ids.includes(id))).toEqual([]);
-  expect(links).toContain('./#start=minikube@1.37');
-  expect(links.filter((href) => !/^(#|\.\/#|https:\/\/)/.test(href))).toEqual([]);
+  expect(links.filter((href) => !/^(#|https:\/\/)/.test(href))).toEqual([]);
 });
 
 test('the places that the app links to exist, and no two headings have the same ID', () => {
@@ -38,11 +38,14 @@ test("the manual has every page in docs/ except the contributors' pages", () => 
 });
 
 test('only the reference names files that a reader without the repository lacks', () => {
-  const guides = [...articles].filter(([page]) => !page.isReference);
-  expect(
-    guides.flatMap(([, article]) => [...article.querySelectorAll('span[title]')].map(({ outerHTML }) => outerHTML)),
-  ).toEqual([]);
-  expect(all('span[title="src/diagnosis/english/causes.ts"]')).not.toEqual([]);
+  const naming = pages.filter(({ html }) => / in the repository[)"]/.test(html));
+  expect([...new Set(naming.map(({ part }) => part))]).toEqual(['Reference', 'Appendix']);
+});
+
+test("with the repository's address, those files and the repository itself become links", () => {
+  const html = readManual(root, 'https://git.example/tree/abc/').pages.map((page) => page.html);
+  expect(html.join()).toContain('<a href="https://git.example/tree/abc/src/diagnosis/english/causes.ts">');
+  expect(html.join()).toContain('<a href="https://git.example/tree/abc/">');
 });
 
 const search = createManualSearch(articles);
@@ -51,6 +54,9 @@ test.each([
   ['how do I print a handout', 'teaching/print-a-handout'],
   ['hando', 'teaching/print-a-handout'],
   ['handuot', 'teaching/print-a-handout'],
+  ['can students cheat', 'homework/can-students-cheat'],
+  ['start over', 'features/save-your-work-or-start-over'],
+  ['curl', 'terminal/send-a-request-with-curl'],
   ['back up etcd', 'kubeadm/back-up-and-restore-etcd'],
   ['docs/SCENARIOS.md', 'scenarios'],
 ])('a search for "%s" finds %s first', (query, id) => {
@@ -61,6 +67,10 @@ test('a result quotes the passage that matches, and marks the words of the query
   const { block, excerpt } = search('certificateValidityPeriod')[0]!;
   expect(block.textContent).toContain('certificateValidityPeriod');
   expect(excerpt.filter((_, at) => at % 2 === 1)).toEqual(['certificateValidityPeriod']);
+});
+
+test('a result for a misspelled word says that it is a guess', () => {
+  expect([search('handout')[0]!.isGuess, search('handuot')[0]!.isGuess]).toEqual([false, true]);
 });
 
 test.each(['', 'the', 'zzzzqqq', '(((*'])('a search for "%s" finds nothing', (query) => {
