@@ -57,6 +57,7 @@ test.each([
   ['can students cheat', 'homework/can-students-cheat'],
   ['start over', 'features/save-your-work-or-start-over'],
   ['curl', 'terminal/send-a-request-with-curl'],
+  ['--fail-on', 'drill/options-and-exit-codes'],
   ['back up etcd', 'kubeadm/back-up-and-restore-etcd'],
   ['docs/SCENARIOS.md', 'scenarios'],
 ])('a search for "%s" finds %s first', (query, id) => {

@@ -31,7 +31,12 @@ const PART_WEIGHTS: Readonly<Record<string, number>> = { Reference: 0.5, Appendi
 const PHRASE_WEIGHT = 5;
 
 const termOf = (word: string): string | null => (FILLER.has(word) ? null : stemmer(word));
-const phraseOf = (text: string): string => ` ${split(text).join(' ')} `;
+/** Hyphens stay, so that a flag such as `--set` is a phrase of its own. */
+const phraseOf = (text: string): string =>
+  ` ${text
+    .toLowerCase()
+    .replace(/[^\p{L}\p{N}-]+/gu, ' ')
+    .trim()} `;
 
 const textOf = (block: Element): string =>
   block.matches('tr') ? Array.from(block.children, textOf).join(' · ') : block.textContent;
