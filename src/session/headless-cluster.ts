@@ -142,12 +142,12 @@ export class HeadlessCluster {
     return this.run.cluster.findActor(process)?.details?.(topic);
   }
 
-  /** Digests of all messages so far and of the stored objects. */
   /** The files on the user's machine. */
   files(): readonly { readonly path: string; readonly text: string }[] {
     return this.run.cluster.terminals.of(undefined).home.all();
   }
 
+  /** Digests of all messages so far and of the stored objects. */
   hash(): { readonly trace: string; readonly state: string } {
     return this.run.cluster.hash();
   }
