@@ -1,7 +1,7 @@
 // The manual: manual.html, or the single file with `?manual`. Its fragment is `PAGE`, `PAGE/ANCHOR` or `search=TEXT`.
 // It imports nothing that the app starts with, because that would bring the app's code and styles along.
 import styles from './manual.css?inline';
-import type { Manual, ManualPage } from './pages.ts';
+import type { Manual } from './pages.ts';
 import { resultsOf } from './results.ts';
 import { createManualSearch } from './search.ts';
 
@@ -32,8 +32,8 @@ for (const parent of [document.body, ...articles.values()])
     link.href = (isSingleFile ? `${location.pathname}?${parameters}` : './') + link.dataset['app'];
 
 let search: ReturnType<typeof createManualSearch> | undefined;
-/** The page that was opened last, which an empty search shows. */
-let openPage: ManualPage = pages[0]!;
+/** The fragment of the place that was opened last, to which an empty search returns. */
+let place = '';
 /** The passage of the search result that is being opened. */
 let found: Element | undefined;
 /** Scroll positions by fragment. On Back, a browser would scroll to the fragment's heading instead. */
@@ -41,8 +41,9 @@ const positions = new Map<string, number>();
 /** In a narrow window, manual.css puts the contents above the page, where they are folded. */
 const narrow = matchMedia('(max-width: 899px)');
 
-/** Shows the results for the search field's text, or else the open page. */
+/** Shows the results for the search field's text, or else the page of `place`. An unknown page shows the contents. */
 function render(): void {
+  const openPage = pages.find(({ id }) => id === place.split('/')[0]) ?? pages[0]!;
   contents.open = !narrow.matches;
   contents.querySelector('[aria-current]')?.removeAttribute('aria-current');
   const query = field.value.trim();
@@ -56,11 +57,11 @@ function render(): void {
   link?.parentElement!.scrollIntoView({ block: 'nearest' });
 }
 
-/** An unknown page opens the contents, and an unknown heading the top of its page. */
+/** Shows what the URL names. An unknown heading opens the top of its page. */
 function followUrl(): void {
   const fragment = location.hash.slice(1);
   field.value = new URLSearchParams(fragment).get('search') ?? '';
-  if (!field.value) openPage = pages.find(({ id }) => id === fragment.split('/')[0]) ?? pages[0]!;
+  if (!field.value) place = fragment;
   render();
   // An entry of the history has a state once it has been visited.
   const top = history.state ? positions.get(location.hash) : undefined;
@@ -79,9 +80,9 @@ function followUrl(): void {
 field.addEventListener('input', () => {
   // The whole search is one entry in the history.
   const method = location.hash.startsWith('#search=') ? 'replaceState' : 'pushState';
-  history[method]({}, '', `#search=${encodeURIComponent(field.value)}`);
+  history[method]({}, '', field.value ? `#search=${encodeURIComponent(field.value)}` : `#${place}`);
   render();
-  scrollTo(0, 0);
+  scrollTo(0, field.value ? 0 : (positions.get(location.hash) ?? 0));
 });
 addEventListener('keydown', (event) => {
   const first = event.target === field && field.value && !event.isComposing ? main.querySelector('a') : null;

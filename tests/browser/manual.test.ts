@@ -45,6 +45,9 @@ test.each([
   await manual.waitForFunction(() => scrollY === 500);
 
   await manual.keyboard.press('/');
+  await manual.keyboard.type('x');
+  await manual.keyboard.press('Backspace');
+  await manual.waitForFunction(() => scrollY === 500 && location.hash === '#features');
   await manual.keyboard.type('print a handout');
   await manual.keyboard.press('Enter');
   expect(await manual.locator('h2:focus').textContent()).toBe('Print a handout');

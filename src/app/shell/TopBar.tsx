@@ -88,6 +88,7 @@ function MoreMenu({ actions }: { readonly actions: PageActions }) {
   const { t: tPalette } = useTexts('palette');
   const settings = useStore(store().settings);
   const items: MenuItem[] = [
+    { id: 'manual', label: t('manual'), onSelect: openManual },
     { id: 'palette', label: tPalette('title'), shortcut: 'Ctrl K', onSelect: actions.palette },
     { id: 'cluster', label: t('buildCluster'), onSelect: actions.cluster },
     { id: 'sessions', label: t('sessions'), onSelect: actions.sessions },
@@ -100,7 +101,6 @@ function MoreMenu({ actions }: { readonly actions: PageActions }) {
     { id: 'column', label: t(settings.columnCollapsed ? 'showGuide' : 'hideGuide'), onSelect: toggleColumn },
     { id: 'theme', label: t('switchTheme'), onSelect: () => settings.change({ theme: otherTheme(settings.theme) }) },
     { id: 'keys', label: t('keyMap'), shortcut: '?', onSelect: actions.keyMap },
-    { id: 'manual', label: t('manual'), onSelect: openManual },
   ];
   // The npm package, which `kubeglass serve` runs from, leaves the single file out.
   if (!isSingleFile() && !import.meta.env.DEV && !store().options.attach)

@@ -33,9 +33,15 @@ test("--student plays in that student's cluster", () => {
   expect(podOf('Ada')).not.toBe(podOf('Bo'));
 });
 
+const guide = readFileSync(join(import.meta.dirname, '../../../../docs/LESSONS.md'), 'utf8');
+const [exercise, gradedExercise] = [...guide.matchAll(/````md\n([^]*?)````/g)].map(([, text]) => text);
+
+test('the graded exercise in the guide for authors passes', () => {
+  expect(check(gradedExercise!).code).toBe(0);
+});
+
 test('the exercise in the guide for authors passes', () => {
-  const guide = readFileSync(join(import.meta.dirname, '../../../../docs/LESSONS.md'), 'utf8');
-  const { code, output } = check(/````md\n([^]*?)````/.exec(guide)![1]!, '--verbose');
+  const { code, output } = check(exercise!, '--verbose');
   expect(output).toMatch(/\{\{pod\}\} = web-\w+-\w+\n(.* waiting: .*\n)*ok {5}a\.md\n.*\n1 passed, 0 failed$/);
   expect(code).toBe(0);
 });
