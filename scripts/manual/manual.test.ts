@@ -48,6 +48,11 @@ test("with the repository's address, those files and the repository itself becom
   expect(html.join()).toContain('<a href="https://git.example/tree/abc/">');
 });
 
+test("a command's option doesn't wrap, and the command's text is unchanged", () => {
+  const option = all('pre .whole').find(({ textContent }) => textContent === '--location=project');
+  expect(option?.closest('pre')?.textContent).toContain('npm config set allow-git=root --location=project\n');
+});
+
 const search = createManualSearch(articles);
 
 test.each([

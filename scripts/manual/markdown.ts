@@ -53,6 +53,12 @@ function linkTags(href: string, file: string, isLabel: boolean, { files, filesUr
   return ['', ` <span class="soft">(<code>${escapeHtml(path)}</code> in the repository)</span>`];
 }
 
+/** A phone wraps long commands. A break after an option's dashes would look like two arguments. */
+const keepOptionsWhole = (html: string): string =>
+  html.replace(/(?<= )--?[a-z]\S*/g, (option) =>
+    option.length <= MAX_UNBROKEN ? `<span class="whole">${option}</span>` : option,
+  );
+
 /** An image's `src` is its path from the root. Throws if the page or an image is missing. */
 export function renderPage(file: string, sources: Sources): string {
   const markdown = new MarkdownIt();
@@ -89,7 +95,8 @@ export function renderPage(file: string, sources: Sources): string {
     return tag('img', { loading: 'lazy', src, alt: tokens[at]!.content, ...pngSizeOf(join(sources.root, src)) });
   };
   // Long lines and wide tables scroll, so the keyboard must be able to reach them.
-  rules['fence'] = (tokens, at) => `<pre tabindex="0"><code>${escapeHtml(tokens[at]!.content.trimEnd())}</code></pre>`;
+  rules['fence'] = (tokens, at) =>
+    `<pre tabindex="0"><code>${keepOptionsWhole(escapeHtml(tokens[at]!.content.trimEnd()))}</code></pre>`;
   rules['table_open'] = () => '<figure tabindex="0"><table>';
   rules['table_close'] = () => '</table></figure>';
   rules['td_open'] = (tokens, at) => (tokens[at + 1]!.content.length > MAX_NARROW_CELL ? '<td data-long>' : '<td>');
