@@ -2,6 +2,7 @@
 // It imports nothing that the app starts with, because that would bring the app's code and styles along.
 import styles from './manual.css?inline';
 import type { Manual } from './pages.ts';
+import { followPlaces, moveTo } from './places.ts';
 import { resultsOf } from './results.ts';
 import { createManualSearch } from './search.ts';
 
@@ -36,8 +37,6 @@ let search: ReturnType<typeof createManualSearch> | undefined;
 let place = '';
 /** The passage of the search result that is being opened. */
 let found: Element | undefined;
-/** Scroll positions by fragment. On Back, a browser would scroll to the fragment's heading instead. */
-const positions = new Map<string, number>();
 /** In a narrow window, manual.css puts the contents above the page, where they are folded. */
 const narrow = matchMedia('(max-width: 899px)');
 
@@ -57,17 +56,13 @@ function render(): void {
   link?.parentElement!.scrollIntoView({ block: 'nearest' });
 }
 
-/** Shows what the URL names. An unknown heading opens the top of its page. */
-function followUrl(): void {
+/** Shows what the URL names, at the scroll position `top` if there is one. An unknown heading opens its page. */
+function followUrl(top: number | undefined): void {
   const fragment = location.hash.slice(1);
   field.value = new URLSearchParams(fragment).get('search') ?? '';
   if (!field.value) place = fragment;
   render();
-  // An entry of the history has a state once it has been visited.
-  const top = history.state ? positions.get(location.hash) : undefined;
-  if (top !== undefined) requestAnimationFrame(() => scrollTo({ top }));
-  if (history.state) return;
-  history.replaceState({}, '');
+  if (top !== undefined) return scrollTo({ top });
   const heading = document.getElementById(fragment) ?? main.querySelector('h1')!;
   heading.focus({ preventScroll: true });
   heading.scrollIntoView();
@@ -80,9 +75,9 @@ function followUrl(): void {
 field.addEventListener('input', () => {
   // The whole search is one entry in the history.
   const method = location.hash.startsWith('#search=') ? 'replaceState' : 'pushState';
-  history[method]({}, '', field.value ? `#search=${encodeURIComponent(field.value)}` : `#${place}`);
+  const top = moveTo(field.value ? `#search=${encodeURIComponent(field.value)}` : `#${place}`, method);
   render();
-  scrollTo(0, field.value ? 0 : (positions.get(location.hash) ?? 0));
+  scrollTo({ top: field.value ? 0 : (top ?? 0) });
 });
 addEventListener('keydown', (event) => {
   const first = event.target === field && field.value && !event.isComposing ? main.querySelector('a') : null;
@@ -97,6 +92,4 @@ main.addEventListener('click', ({ target }) => {
     void (document.fullscreenElement ? document.exitFullscreen() : target.requestFullscreen());
 });
 narrow.addEventListener('change', () => (contents.open = !narrow.matches));
-addEventListener('scroll', () => positions.set(location.hash, scrollY));
-addEventListener('popstate', followUrl);
-followUrl();
+followPlaces(followUrl);

@@ -60,3 +60,40 @@ test.each([
   await manual.getByRole('link', { name: '#course=hour' }).click();
   await (await opened).getByRole('heading', { name: 'Kubernetes in an hour' }).waitFor();
 });
+
+test('the manual keeps the reading position, however soon one step follows another', async () => {
+  const { page } = await kubeglass.open();
+  await isReady(page);
+  const manual = await openManual(page);
+  await page.close();
+  // No step waits for a frame, so the `scroll` events come late, as they do on a busy computer.
+  const positions = await manual.evaluate(async () => {
+    const field = document.querySelector('input')!;
+    const follow = (link: string) => document.querySelector<HTMLElement>(`aside a${link}`)!.click();
+    const type = (text: string) => Object.assign(field, { value: text }).dispatchEvent(new Event('input'));
+    const back = () =>
+      new Promise((resolve) => {
+        addEventListener('popstate', resolve, { once: true });
+        history.back();
+      });
+    follow('[href="#features"]');
+    scrollTo(0, 500);
+    follow('[href="#homework"]');
+    const onAnotherPage = scrollY;
+    await back();
+    const afterBack = scrollY;
+    type('x');
+    type('');
+    const afterSearch = scrollY;
+    scrollTo(0, 600);
+    follow('[href="#features/views"]');
+    await back();
+    return { onAnotherPage, afterBack, afterSearch, afterHeading: scrollY };
+  });
+  expect(positions).toEqual({ onAnotherPage: 0, afterBack: 500, afterSearch: 500, afterHeading: 600 });
+
+  await manual.waitForFunction(() => (history.state as { top?: number }).top === 600);
+  await manual.reload();
+  await manual.getByRole('heading', { level: 1, name: 'Using the simulator' }).waitFor();
+  expect(await manual.evaluate(() => scrollY)).toBe(600);
+});
