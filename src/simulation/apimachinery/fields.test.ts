@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { isFieldSelectorError, parseFieldSelector, unknownField } from './fields.ts';
+import { isFieldSelectorError, parseFieldSelector } from './fields.ts';
 
 const pod = new Map([
   ['spec.nodeName', 'n1'],
@@ -31,9 +31,4 @@ describe('field selectors', () => {
     expect(selector.requiresExactMatch('metadata.name')).toBeUndefined();
     expect(String(selector)).toBe('spec.nodeName=n1,metadata.name!=x');
   });
-
-  it('names the fields there are', () =>
-    expect(unknownField('data.n', ['metadata.name', 'metadata.namespace'])).toBe(
-      '"data.n" is not a known field selector: only "metadata.name", "metadata.namespace"',
-    ));
 });

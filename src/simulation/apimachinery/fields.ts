@@ -1,5 +1,3 @@
-import { quote } from './go-format.ts';
-
 interface FieldRequirement {
   readonly field: string;
   readonly operator: '=' | '!=';
@@ -50,11 +48,6 @@ export function parseFieldSelector(text: string): FieldSelector | FieldSelectorE
     requirements.push({ field, operator, value });
   }
   return requirements.length === 0 ? everyField : fieldSelector(requirements);
-}
-
-/** The error message for a field that a kind doesn't support in field selectors. */
-export function unknownField(field: string, known: readonly string[]): string {
-  return `${quote(field)} is not a known field selector: only ${known.map(quote).join(', ')}`;
 }
 
 // A backslash escapes the next ',' or '='.

@@ -7,28 +7,18 @@ import './stand-ins.css';
 
 const MAX_LISTED = 3;
 
-type Choose = (images: readonly string[], button: HTMLElement) => void;
-
-const send: Choose = (images, button) => sendStandIn({ images }, button);
-
-interface StandInOfferProps {
-  readonly problems: readonly ImageProblem[];
-  /** Default: turns the stand-ins on in the open cluster. */
-  readonly onChoose?: Choose;
-}
-
 /** Explains why images fail in Kubeglass, and offers a stand-in for each. */
-export function StandInOffer({ problems, onChoose = send }: StandInOfferProps) {
+export function StandInOffer({ problems }: { readonly problems: readonly ImageProblem[] }) {
   const { t } = useTexts('standIns');
   const images = problems.map(({ image }) => image);
   return (
     <div className="stand-in-offer">
       {problems.slice(0, MAX_LISTED).map((problem) => (
-        <Offer key={problem.image} {...problem} onChoose={onChoose} />
+        <Offer key={problem.image} {...problem} />
       ))}
       {images.length > MAX_LISTED && <p>{t('more', { images: images.slice(MAX_LISTED).join(', ') })}</p>}
       {images.length > 1 && (
-        <Button onClick={(event) => onChoose(images, event.currentTarget)}>
+        <Button onClick={(event) => sendStandIn({ images }, event.currentTarget)}>
           {t('useAll', { number: images.length })}
         </Button>
       )}
@@ -37,7 +27,7 @@ export function StandInOffer({ problems, onChoose = send }: StandInOfferProps) {
   );
 }
 
-function Offer({ image, cause, detail, onChoose }: ImageProblem & { readonly onChoose: Choose }) {
+function Offer({ image, cause, detail }: ImageProblem) {
   const { t } = useTexts('standIns');
   const id = useId();
   return (
@@ -45,7 +35,7 @@ function Offer({ image, cause, detail, onChoose }: ImageProblem & { readonly onC
       <p id={id}>
         <b className="mono">{image}</b> {t(cause)} {detail && <code>{detail}</code>}
       </p>
-      <Button aria-describedby={id} onClick={(event) => onChoose([image], event.currentTarget)}>
+      <Button aria-describedby={id} onClick={(event) => sendStandIn({ images: [image] }, event.currentTarget)}>
         {t(detail ? 'replace' : 'use')}
       </Button>
     </div>

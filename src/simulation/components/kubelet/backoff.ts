@@ -46,14 +46,6 @@ export class Backoff {
     return nowUs - entry.lastUpdateUs < entry.backoffUs;
   }
 
-  /** Microseconds until the delay since the last `next` is over. */
-  remainingUs(key: string, nowUs: number): number {
-    const entry = this.entries.get(key);
-    if (!entry) return 0;
-    const left = entry.lastUpdateUs + entry.backoffUs - nowUs;
-    return left > 0 ? left : 0;
-  }
-
   forget(key: string): void {
     this.entries.delete(key);
   }

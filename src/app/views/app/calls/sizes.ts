@@ -16,7 +16,6 @@ export interface CardSize {
   readonly pod: number;
   readonly nameSize: 12 | 13 | 15 | 18;
   readonly statusSize: 12 | 13 | 15;
-  readonly hasButtons?: boolean;
 }
 
 export const sizes = {
@@ -29,7 +28,6 @@ export const sizes = {
     pod: 56,
     nameSize: 18,
     statusSize: 15,
-    hasButtons: true,
   },
   large: {
     lines: 3,
@@ -40,7 +38,6 @@ export const sizes = {
     pod: 38,
     nameSize: 15,
     statusSize: 13,
-    hasButtons: true,
   },
   medium: { lines: 2, height: 48, minWidth: 104, width: 150, padding: 7, pod: 18, nameSize: 13, statusSize: 12 },
   small: { lines: 2, height: 42, minWidth: 96, width: 150, padding: 4, pod: 14, nameSize: 12, statusSize: 12 },

@@ -15,10 +15,6 @@ export class NumberPool {
     this.dynamicFrom = dynamicFrom;
   }
 
-  get usedCount(): number {
-    return this.used.size;
-  }
-
   contains(number: number): boolean {
     return number >= this.first && number <= this.last;
   }

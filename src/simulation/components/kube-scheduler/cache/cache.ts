@@ -50,10 +50,6 @@ export class Cache implements Snapshot {
     return this.claims.has(key);
   }
 
-  podByUid(uid: string): PodInfo | undefined {
-    return this.pods.get(uid);
-  }
-
   isAssumed(uid: string): boolean {
     return this.assumed.has(uid);
   }

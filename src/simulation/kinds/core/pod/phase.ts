@@ -12,11 +12,3 @@ function isTerminalPhase(phase: string | undefined): boolean {
 export function isTerminal(pod: Pod): boolean {
   return isTerminalPhase(pod.status?.phase);
 }
-
-/**
- * Whether the pod is neither terminal nor being deleted, so that its controller still counts it. Source: kubernetes
- * v1.32 pkg/controller/controller_utils.go, IsPodActive.
- */
-export function isPodActive(pod: Pod): boolean {
-  return !isTerminal(pod) && (pod.metadata?.deletionTimestamp ?? undefined) === undefined;
-}
