@@ -79,6 +79,7 @@ export function startDrag(from: DragStart, { move, drop, release, tap }: DragHan
     release?.(event);
   });
   listen('pointercancel', end);
+  listen('selectstart', (event) => event.preventDefault());
   signal.addEventListener('abort', bindKeys('overlay', { Escape: end }));
   if (!isFinger) return;
   listen('touchmove', (event) => {
