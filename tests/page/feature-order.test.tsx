@@ -11,12 +11,9 @@ test("the features' entries have their places in the menus, the palette and the 
   expect(await offers()).toEqual(['Power off node-2', 'Start the course', 'Try your own YAML']);
 
   await app.user.click(await screen.findByRole('button', { name: 'More' }));
-  expect(textsOf(await screen.findAllByRole('menuitem')).slice(0, 9)).toEqual([
-    'Command paletteCtrl K',
-    'Share',
-    'PresentF',
+  expect(textsOf(await screen.findAllByRole('menuitem')).slice(0, 6)).toEqual([
+    'Manual',
     'Presenter notes',
-    'Build a cluster …',
     'Sessions …',
     'The stage as textT',
     'Take the tour',

@@ -82,15 +82,12 @@ function downloadSingleFile(): void {
   Object.assign(document.createElement('a'), { href: `./${SINGLE_FILE}`, download: SINGLE_FILE }).click();
 }
 
-/** Actions that are rarely needed. */
+/** Actions that are rarely needed. It doesn't repeat the top bar's buttons. */
 function MoreMenu({ actions }: { readonly actions: PageActions }) {
   const { t } = useTexts('shell');
-  const { t: tPalette } = useTexts('palette');
   const settings = useStore(store().settings);
   const items: MenuItem[] = [
     { id: 'manual', label: t('manual'), onSelect: openManual },
-    { id: 'palette', label: tPalette('title'), shortcut: 'Ctrl K', onSelect: actions.palette },
-    { id: 'cluster', label: t('buildCluster'), onSelect: actions.cluster },
     { id: 'sessions', label: t('sessions'), onSelect: actions.sessions },
     { id: 'text', label: t('asText'), shortcut: 'T', onSelect: actions.text },
     {
@@ -99,7 +96,6 @@ function MoreMenu({ actions }: { readonly actions: PageActions }) {
       onSelect: () => settings.change({ inspectorOpen: !settings.inspectorOpen }),
     },
     { id: 'column', label: t(settings.columnCollapsed ? 'showGuide' : 'hideGuide'), onSelect: toggleColumn },
-    { id: 'theme', label: t('switchTheme'), onSelect: () => settings.change({ theme: otherTheme(settings.theme) }) },
     { id: 'keys', label: t('keyMap'), shortcut: '?', onSelect: actions.keyMap },
   ];
   // The npm package, which `kubeglass serve` runs from, leaves the single file out.

@@ -30,7 +30,6 @@ export const shareFeature: Feature = {
   },
   menus: {
     topBar: () => [{ ...shareAction('share'), icon: 'share' }],
-    more: () => [{ ...shareAction('share'), before: 'cluster' }],
     ending: () => [shareAction('ending')],
   },
   palette: lazyModule(() => import('./page/palette.ts').then((module) => module.shareChoices)),

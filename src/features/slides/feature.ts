@@ -58,12 +58,9 @@ export const slidesFeature: Feature = {
   },
   menus: {
     topBar: () =>
-      presenterActions()
-        .slice(0, 1)
-        .map((present) => ({ ...present, icon: 'present' })),
-    // Slides are found under Teach.
+      presenterActions().flatMap((action) => (action.id === 'present' ? { ...action, icon: 'present' } : [])),
     more: () =>
-      presenterActions().flatMap((action) => (action.id === 'slides' ? [] : { ...action, before: 'cluster' })),
+      presenterActions().flatMap((action) => (action.id === 'notes' ? { ...action, before: 'sessions' } : [])),
   },
   palette: lazyModule(() => import('./page/palette.ts').then((module) => module.slidesChoices)),
   links: {

@@ -113,7 +113,6 @@ export const shell = {
   backToGuide: 'Back to the guide',
   backToLesson: 'Back to the lesson',
   fullHeight: 'Use the full height',
-  switchTheme: 'Switch between light and dark',
   scenario: 'Scenario',
   keyMap: 'Keyboard',
   manual: 'Manual',

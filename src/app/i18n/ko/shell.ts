@@ -116,7 +116,6 @@ export const shell: Translation<typeof english> = {
   backToGuide: '가이드로 돌아가기',
   backToLesson: '레슨으로 돌아가기',
   fullHeight: '전체 높이로 보기',
-  switchTheme: '밝은 테마와 어두운 테마 전환',
   scenario: '시나리오',
   keyMap: '키보드',
   manual: '설명서(영문)',
