@@ -96,7 +96,12 @@ export async function readInputs(words: readonly string[], onlyOverlay = false):
     const bytes = isChart ? raw : unzip(path, raw);
     if ((leftBytes -= bytes.length) < 0) throw new Error(TOO_LARGE);
     const text = isChart ? bytes.toString('latin1') : new TextDecoder(encodingOf(bytes)).decode(bytes);
-    files.push({ path: path === '-' ? 'stdin' : path, text, isChosen: chosen.has(path) });
+    files.push({
+      path: path === '-' ? 'stdin' : path,
+      text,
+      isChosen: chosen.has(path),
+      isInFolder: !words.includes(path),
+    });
   }
   return files;
 }

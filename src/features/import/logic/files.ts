@@ -1,5 +1,12 @@
 import { renderChart } from './charts.ts';
-import { type ImportFile, type ImportOptions, type ImportProblem, type ImportSummary, isRendered } from './types.ts';
+import {
+  type ImportFile,
+  type ImportOptions,
+  type ImportProblem,
+  type ImportSummary,
+  isRendered,
+  mentionsObjects,
+} from './types.ts';
 import { cleanPath } from '../../../simulation/apimachinery/clean-path.ts';
 import { kustomize } from '../../../simulation/components/kubectl/manifest/kustomize/build.ts';
 import { kustomizationNames } from '../../../simulation/components/kubectl/manifest/kustomize/load.ts';
@@ -41,8 +48,11 @@ export function manifestsIn(
   const kustomizations = definitions
     .filter(({ path, text }) => !included.has(folderOf(path)) && !/^kind: *Component\b/m.test(text))
     .map(({ path }) => folderOf(path));
+  // If nothing has objects, the error for each file says what it is instead.
+  const hasObjects = given.some(({ text }) => mentionsObjects(text));
   const loose = files.filter(
-    ({ path }) =>
+    ({ path, text, isInFolder }) =>
+      (!isInFolder || !hasObjects || mentionsObjects(text)) &&
       (given.length === 1 || /\.(ya?ml|json|txt)(\.gz)?$|^[^.]+$/i.test(baseName(path)) || isRendered(path)) &&
       !included.has(normalize(path)) &&
       !folders.some((folder) => isBelow(path, folder)),

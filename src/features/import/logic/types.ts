@@ -26,7 +26,12 @@ export interface ImportFile {
   readonly text: string;
   /** The user asked for this file, so it's imported even beside a kustomization that doesn't list it. */
   readonly isChosen?: boolean;
+  /** The user named only its folder, so it may be no manifest at all, such as `package.json`. */
+  readonly isInFolder?: boolean;
 }
+
+/** Whether a text seems meant to contain Kubernetes objects, even if it's invalid. */
+export const mentionsObjects = (text: string): boolean => /\b(apiVersion|kind)["']?\s*:/.test(text);
 
 /** Whether a path is that of a chart's or a kustomization's output. */
 export const isRendered = (path: string): boolean => path.endsWith(' (output)');

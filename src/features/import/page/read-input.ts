@@ -1,4 +1,4 @@
-import { IMPORT_LIMITS, type ImportFile } from '../logic/types.ts';
+import { IMPORT_LIMITS, type ImportFile, mentionsObjects } from '../logic/types.ts';
 import { fileText } from '../../../app/panels/files/file-text.ts';
 import { MAX_ENTRIES, readFiles, type ReadFiles, type SkippedFile } from '../../../app/panels/files/read-files.ts';
 import type { FileSource } from '../../../app/ui/dropped-files.ts';
@@ -8,7 +8,6 @@ const MAX_BYTES = IMPORT_LIMITS.characters;
 const MANIFEST_NAME = /\.(ya?ml|json|txt)(\.gz)?$|\/Kustomization$/i;
 const KUSTOMIZATION_NAME = /(^|\/)kustomization(\.ya?ml)?$/i;
 const CHART_NAME = /(^|\/)Chart\.yaml$/;
-const OBJECT_FIELD = /\b(apiVersion|kind)["']?\s*:/;
 
 export interface Skipped {
   readonly path: string;
@@ -73,7 +72,7 @@ export async function readInput(
     KUSTOMIZATION_NAME.test(path) ||
     isMentioned(path) ||
     path.endsWith('.tgz') ||
-    OBJECT_FIELD.test(text);
+    mentionsObjects(text);
   const others = first.files.filter((file) => !isWanted(file));
   return {
     files: [...first.files.filter(isWanted), ...(second?.files ?? [])],

@@ -160,3 +160,15 @@ test('a note is outside the findings, passes --strict, and is counted if there a
   expect((await check(many)).out).toMatch(/Not tested \(for details, use --verbose\):[^]*4 addresses/);
   expect((await check(many, '--verbose')).out).toMatch(/Not tested:[^]*The address extra3 in A3_HOST \(many.yaml:17\)/);
 });
+
+test("a project's other files are skipped, unless they were named or nothing else is there", async () => {
+  const other = write('project/package.json', '{"name": "web"}');
+  write('project/compose.yaml', 'services:\n  web:\n    image: nginx\n');
+  expect(await check(join(folder, 'project'))).toMatchObject({ code: 2 });
+  write('project/k8s/app.yaml', joined(deployment(), service));
+  expect(await check(join(folder, 'project'))).toMatchObject({ code: 0, out: expect.not.stringContaining('package') });
+  expect(await check(join(folder, 'project'), other)).toMatchObject({
+    code: 2,
+    out: expect.stringContaining('project/package.json:1'),
+  });
+});
