@@ -109,7 +109,7 @@ export const ControlPlaneNode = memo(function ControlPlaneNode({
 /** The radius of the notch's corner, in pixels. */
 const CORNER = 10;
 
-/** The frame's shape, as boxes with even corners, which the first picture can stretch and an export can draw. */
+/** The frame's shape, as boxes with even corners, which the static picture can stretch and an export can draw. */
 function Ground({ frame, notch, isEmpty }: { readonly frame: Rect; readonly notch: Rect; readonly isEmpty: boolean }) {
   const { t } = useTexts('stage');
   const upper = { ...frame, height: notch.y };

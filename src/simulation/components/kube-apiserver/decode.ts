@@ -4,9 +4,7 @@ import { decodeCustom } from '../../kinds/apiextensions/decode-custom.ts';
 import { decodeBody } from '../../kinds/schema/decode-body.ts';
 import { isPerson } from './authentication.ts';
 import type { Scope } from './scope.ts';
-
-const isData = (value: unknown): value is Record<string, unknown> =>
-  typeof value === 'object' && value !== null && !Array.isArray(value);
+import { isMap } from '../../apimachinery/managed-fields/merge-type.ts';
 
 /**
  * Decodes a body into a defaulted object of the request's resource and namespace. Bodies from people are checked field
@@ -16,7 +14,7 @@ const isData = (value: unknown): value is Record<string, unknown> =>
 export function decode(scope: Scope, body: unknown): KubeObject | Status {
   return decodeStored(
     scope,
-    scope.conversion === undefined || !isData(body) ? body : scope.conversion.toStored(body as unknown as KubeObject),
+    scope.conversion === undefined || !isMap(body) ? body : scope.conversion.toStored(body as unknown as KubeObject),
   );
 }
 
@@ -32,7 +30,7 @@ export function decodeStored(scope: Scope, body: unknown): KubeObject | Status {
 
 function ofRightKind(scope: Scope, body: unknown): KubeObject | Status {
   const { kind, apiVersion } = scope.resource;
-  if (!isData(body))
+  if (!isMap(body))
     return badRequest(
       `couldn't get version/kind; json parse error: json: cannot unmarshal ${jsonType(body)} into Go value of type struct { APIVersion string "json:\\"apiVersion,omitempty\\""; Kind string "json:\\"kind,omitempty\\"" }`,
     );
@@ -42,7 +40,7 @@ function ofRightKind(scope: Scope, body: unknown): KubeObject | Status {
       `the API version in the data (${String(found.apiVersion)}) does not match the expected API version (${apiVersion})`,
     );
   if (found.kind !== kind.kind) return badRequest(wrongKind(String(found.kind), kind.version, kind.kind, apiVersion));
-  const whole = isData(body.metadata) && body.apiVersion === found.apiVersion && body.kind === found.kind;
+  const whole = isMap(body.metadata) && body.apiVersion === found.apiVersion && body.kind === found.kind;
   return (whole ? body : { ...body, ...found, metadata: body.metadata ?? {} }) as unknown as KubeObject;
 }
 

@@ -5,6 +5,7 @@ import { alphaFields } from './alpha-fields.ts';
 import { base64Error, goTypeName, isScalarOk, jsonWords, timeError } from './scalar.ts';
 import { itemOf, structOf } from './structure.ts';
 import type { FieldType, StructSchema } from './structure.ts';
+import { isMap } from '../../apimachinery/managed-fields/merge-type.ts';
 
 export interface Decoded<T> {
   /**
@@ -91,10 +92,6 @@ function isMapClean(type: FieldType, map: Json, mayBeEmpty: boolean): boolean {
   return (
     (mayBeEmpty || values.length > 0) && values.every((value) => value !== undefined && isClean(type, value, true))
   );
-}
-
-function isMap(value: unknown): value is Json {
-  return typeof value === 'object' && value !== null && !Array.isArray(value);
 }
 
 /** Thrown when a type's custom unmarshaler fails. Unlike a JSON type mismatch, this stops decoding immediately. */

@@ -1,6 +1,5 @@
 import type { KubeObject } from '../../../apimachinery/meta.ts';
-
-const compare = (a: string, b: string): number => (a < b ? -1 : a > b ? 1 : 0);
+import { compareStrings } from '../../../apimachinery/equality.ts';
 
 /** One namespace's objects, or the cluster-scoped ones, keyed and listed by name. */
 class Shelf {
@@ -18,12 +17,12 @@ class Shelf {
   }
 
   list(): readonly KubeObject[] {
-    return (this.sorted ??= [...this.byName].sort(([a], [b]) => compare(a, b)).map(([, object]) => object));
+    return (this.sorted ??= [...this.byName].sort(([a], [b]) => compareStrings(a, b)).map(([, object]) => object));
   }
 }
 
 const byPlace = ({ metadata: a }: KubeObject, { metadata: b }: KubeObject): number =>
-  compare(`${a.namespace ?? ''}/`, `${b.namespace ?? ''}/`) || compare(a.name ?? '', b.name ?? '');
+  compareStrings(`${a.namespace ?? ''}/`, `${b.namespace ?? ''}/`) || compareStrings(a.name ?? '', b.name ?? '');
 
 const NOTHING: readonly KubeObject[] = Object.freeze([]);
 
@@ -72,7 +71,7 @@ export class ObjectShelves {
     if (this.shelves.size === 1) for (const shelf of this.shelves.values()) return shelf.list();
     const all: KubeObject[] = [];
     // etcd sorts by the whole key, so `a-b/x` comes before `a/x`.
-    for (const key of [...this.shelves.keys()].sort((a, b) => compare(`${a}/`, `${b}/`)))
+    for (const key of [...this.shelves.keys()].sort((a, b) => compareStrings(`${a}/`, `${b}/`)))
       all.push(...this.shelves.get(key)!.list());
     return all;
   }

@@ -1,4 +1,5 @@
 import type { KubeObject } from '../../../apimachinery/meta.ts';
+import { isMap } from '../../../apimachinery/managed-fields/merge-type.ts';
 
 type Fields = Readonly<Record<string, unknown>>;
 
@@ -43,7 +44,6 @@ function changedIn(live: Fields, next: Fields, at: string, deeper: boolean): str
 
 const isPlain = (value: unknown): boolean => value !== undefined && value !== null && typeof value !== 'object';
 const arePlain = (a: unknown, b: unknown): boolean => isPlain(a) && isPlain(b);
-const isMap = (value: unknown): boolean => typeof value === 'object' && value !== null && !Array.isArray(value);
 const areMaps = (a: unknown, b: unknown): boolean => isMap(a) && isMap(b);
 
 function sameMetadata(live: Fields | undefined, next: Fields): boolean {

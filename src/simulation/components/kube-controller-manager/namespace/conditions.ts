@@ -2,6 +2,7 @@ import type { NamespaceCondition } from 'kubernetes-types/core/v1.d.ts';
 import { setCondition } from '../../../apimachinery/conditions.ts';
 import { staleDiscoveryError } from '../../../client-go/discovery.ts';
 import type { Remains } from './content.ts';
+import { compareStrings } from '../../../apimachinery/equality.ts';
 
 interface ConditionVerdict {
   readonly type: string;
@@ -57,7 +58,7 @@ function contentFailure({ errors }: Remains): ConditionVerdict {
     type,
     status: 'True',
     reason: 'ContentDeletionFailed',
-    message: `Failed to delete all resource types, ${errors.length} remaining: ${[...errors].sort(bytewise).join(', ')}`,
+    message: `Failed to delete all resource types, ${errors.length} remaining: ${[...errors].sort(compareStrings).join(', ')}`,
   };
 }
 
@@ -92,5 +93,4 @@ function finalizing({ finalizers }: Remains): ConditionVerdict {
   };
 }
 
-const bytewise = (a: string, b: string): number => (a < b ? -1 : a > b ? 1 : 0);
-const byName = ([a]: [string, number], [b]: [string, number]): number => bytewise(a, b);
+const byName = ([a]: [string, number], [b]: [string, number]): number => compareStrings(a, b);

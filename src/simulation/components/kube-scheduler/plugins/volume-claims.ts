@@ -1,4 +1,4 @@
-import type { PersistentVolumeClaim, Pod, Volume } from 'kubernetes-types/core/v1.d.ts';
+import type { PersistentVolume, PersistentVolumeClaim, Pod, Volume } from 'kubernetes-types/core/v1.d.ts';
 import type { KubeObject } from '../../../apimachinery/meta.ts';
 import type { QueueingHint } from '../framework/cluster-event.ts';
 import type { PodInfo } from '../framework/pod-info.ts';
@@ -13,7 +13,7 @@ export function claimNameOf(pod: Pod, volume: Volume): string | undefined {
  * The beta annotation takes precedence over the field. Source: kubernetes v1.32 component-helpers
  * storage/volume/helpers.go, GetPersistentVolumeClaimClass.
  */
-export function classOf({ metadata, spec }: PersistentVolumeClaim): string {
+export function classOf({ metadata, spec }: PersistentVolume | PersistentVolumeClaim): string {
   return metadata?.annotations?.['volume.beta.kubernetes.io/storage-class'] ?? spec?.storageClassName ?? '';
 }
 

@@ -35,7 +35,7 @@ export function findMatchingVolume(
   let bestBytes = 0;
   for (const volume of volumes) {
     const { spec, metadata, status } = volume;
-    if (volumeClass(volume) !== wantedClass || taken(metadata.name!) || (spec?.claimRef && !isBoundTo(volume, claim)))
+    if (classOf(volume) !== wantedClass || taken(metadata.name!) || (spec?.claimRef && !isBoundTo(volume, claim)))
       continue;
     const bytes = value(spec?.capacity?.storage ?? '0');
     if (bytes < wantedBytes || isSet(metadata.deletionTimestamp)) continue;
@@ -54,9 +54,6 @@ export function findMatchingVolume(
 
 export const storageBytes = (claim: PersistentVolumeClaim): number =>
   value(claim.spec?.resources?.requests?.storage ?? '0');
-
-const volumeClass = ({ metadata, spec }: PersistentVolume): string =>
-  metadata?.annotations?.['volume.beta.kubernetes.io/storage-class'] ?? spec?.storageClassName ?? '';
 
 function hasAccessModes(claim: PersistentVolumeClaim, volume: PersistentVolume): boolean {
   return (claim.spec?.accessModes ?? []).every((mode) => volume.spec?.accessModes?.includes(mode));
