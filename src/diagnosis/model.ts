@@ -41,6 +41,8 @@ export interface Fix {
   readonly label: keyof typeof english.fixes;
   readonly values?: Values;
   readonly edits: readonly Edit[];
+  /** The fixes whose edits follow its own in `edits`. */
+  readonly others?: readonly Fix[];
   /** Set if a run would pass whether or not it's right, because a stand-in follows the changed field. */
   readonly isUntestable?: boolean;
 }

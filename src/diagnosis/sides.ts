@@ -77,5 +77,6 @@ export const moveInto = (object: KubeObject, namespace: string | undefined): Fix
 /** Adds the edits that a fix needs in order not to break something else. */
 export const along = (fix: Fix, ...others: readonly Fix[]): Fix => ({
   ...fix,
+  others,
   edits: [fix, ...others].flatMap(({ edits }) => edits),
 });

@@ -53,7 +53,7 @@ export function labelMismatch(
     if (other === undefined) return remove(sideOf(key));
     if (other === key) return change(sideOf(key), labels[key]);
     const values = { from: `${key}: ${wanted[key]}`, to: `${other}: ${labels[other]}` };
-    return { ...along(change(sideOf(key), labels[other]), rename(sideOf(key), other)), values };
+    return { ...along(change(sideOf(key), labels[other]), rename(sideOf(key), other)), values, others: [] };
   });
   const fix: Fix = more.length > 0 ? { ...along(first, ...more), label: 'matchLabels' } : first;
   return {

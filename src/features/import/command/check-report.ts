@@ -33,6 +33,8 @@ export interface Finding extends Place {
   readonly sides: readonly (Place & { readonly object: ObjectName | null; readonly field: readonly string[] })[];
   readonly fixes: readonly (Place & {
     readonly description: string;
+    /** Further edits that were tested with it. */
+    readonly also: readonly (Place & { readonly description: string })[];
     readonly outcome: FixResult['outcome'];
     readonly result: string;
   })[];
@@ -46,6 +48,10 @@ export interface Report {
 }
 
 const placeText = ({ file, line }: Place): string => [file ?? 'cluster', ...(line ? [line] : [])].join(':');
+
+/** A label that names one field leaves out the edits that come along. Any other label describes the whole fix. */
+const unnamedParts = ({ label, others = [] }: Fix): readonly Fix[] =>
+  label === 'change' || label === 'set' ? others : [];
 
 export function findingOf(
   mistake: Mistake,
@@ -85,6 +91,7 @@ export function findingOf(
     fixes: offered.map((fix) => ({
       ...placeOf(fix.edits[0]!.side),
       description: labelOf(fix, say),
+      also: unnamedParts(fix).map((part) => ({ ...placeOf(part.edits[0]!.side), description: labelOf(part, say) })),
       outcome: results.get(fix)!.outcome,
       result: resultText(results.get(fix)!, mistake, fix, say),
     })),
@@ -102,9 +109,10 @@ function quotesOf({ message, detail, log }: Finding): string[] {
 export const findingLines = (finding: Finding): string[] => [
   `${placeText(finding)}: ${finding.message}`,
   ...quotesOf(finding),
-  ...finding.fixes.map(
-    (fix, index) => `    ${index === 0 ? 'Fix' : 'Or'}: ${fix.description} (${placeText(fix)}). ${fix.result}`,
-  ),
+  ...finding.fixes.map((fix, index) => {
+    const edits = [fix, ...fix.also].map((edit) => `${edit.description} (${placeText(edit)}).`);
+    return `    ${index === 0 ? 'Fix' : 'Or'}: ${edits.join(' ')} ${fix.result}`;
+  }),
 ];
 
 const countOf = (findings: readonly Finding[], wanted: Finding['severity']): number =>

@@ -172,3 +172,11 @@ test("a project's other files are skipped, unless they were named or nothing els
     out: expect.stringContaining('project/package.json:1'),
   });
 });
+
+test('a fix names every edit that was tested with it', async () => {
+  const memory = 'resources: {limits: {memory: 256m}, requests: {memory: 128m}}';
+  const { out } = await check(write('units.yaml', deployment(memory)));
+  expect(out).toMatch(
+    /Fix: Change 256m to 256Mi \(units.yaml:\d+\)\. Change 128m to 128Mi \(units.yaml:\d+\)\. Tested/,
+  );
+});
