@@ -18,11 +18,13 @@ test('sessions on the same kind of cluster can be told apart', async () => {
   const saved = memorySessions();
   await openStore({ saved });
   const slides = ['<b>Welcome</b>', 'Pods'].map((name) => ({ atUs: 1, name }));
+  const standIn = { type: 'stand-in', images: ['acme/web:1'] };
   for (const session of [
     after(shop, 'get nodes'),
     after(after(shop, 'scale deployment shop --replicas=6'), 'get pods -o wide'),
     after(podDies.session, 'get pods'),
     { ...shop, bookmarks: slides },
+    { ...shop, commands: [standIn, { type: 'import', manifest: '[]' }].map((command) => ({ atUs: 0, command })) },
   ]) {
     saved.leave();
     await saved.save(session);
@@ -39,6 +41,7 @@ test('sessions on the same kind of cluster can be told apart', async () => {
   expect(await rowWith('Scaled shop to 6')).toHaveTextContent(/^Scaled shop to 6A small shop · /);
   expect(screen.getByRole('button', { name: 'Open: A small shop, Scaled shop to 6' })).toBeVisible();
   expect(await rowWith('kubectl get pods')).toHaveTextContent(`Lesson: ${podDies.text.title}`);
+  expect(await rowWith('Imported an app')).not.toHaveTextContent('stand-in');
   expect(await rowWith('kubectl get jobs')).toHaveTextContent('Lesson: My own');
   expect(await rowWith('2 slides, starting with “<b>Welcome</b>”')).toHaveTextContent('A small shop');
   expect(await rowWith('kubectl get services')).toHaveTextContent('A small shop (backup)');

@@ -33,7 +33,9 @@ export function useSummary(entry: SavedSession): Summary {
   const title = entry.origin?.kind === 'backup' ? t('backup', { name }) : name;
   if (!session) return { title, slides: [] };
   const prepared = entry.origin?.kind === 'lesson' ? entry.origin.commands : described?.preparedCommands;
-  const commands = session.commands.slice(prepared ?? givenBefore(session)).filter(isDone);
+  // An import starts its session, after the commands that choose its stand-ins.
+  const imported = session.commands.findIndex(({ command }) => command.type === 'import');
+  const commands = session.commands.slice(prepared ?? Math.max(givenBefore(session), imported)).filter(isDone);
   const lines = commands.map(({ command }) => wordsOf(command));
   // In a lesson that an earlier release saved, the setup can't be told from the user's changes.
   const hasChanges = (prepared !== undefined || !described) && lines.some(mayWrite);

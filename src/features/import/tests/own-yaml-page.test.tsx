@@ -42,7 +42,7 @@ async function open(yaml?: string): Promise<App> {
 const everythingStored = async (app: App): Promise<string> =>
   JSON.stringify([localStorage, sessionStorage, history.state, await app.finish(createBackup(store().session.saved))]);
 
-test('a pasted mistake leads the verdict on its line, and Run again tests the fix in the same session', async () => {
+test('a pasted mistake leads the verdict on its line, and Run again tests the fix and keeps a changed cluster', async () => {
   const app = await open(joined(deployment('resources:\nrequests: {cpu: 1}'), service));
   const verdict = await leadsWith('The Deployment web was rejected.');
   await app.wait(1_000);
@@ -55,10 +55,21 @@ test('a pasted mistake leads the verdict on its line, and Run again tests the fi
   await app.command({ type: 'kubectl', line: 'create configmap mine' });
   await press('Run again');
   await shows(/Not tested.*acme\/web:1/, await leadsWith('Your pod is Ready.'));
-  expect((await app.finish(createBackup(store().session.saved))).sessions).toHaveLength(1);
+  const sessions = async () => (await app.finish(createBackup(store().session.saved))).sessions;
+  expect(await sessions()).toHaveLength(2);
   await press('Undo', document.querySelector<HTMLElement>('.notices')!);
   await leadsWith('was rejected');
   expect(store().world.object('configmaps/default/mine')).toBeDefined();
+  expect(await sessions()).toHaveLength(2);
+});
+
+test('a run replaces the session of an unchanged one', async () => {
+  const app = await open(joined(deployment('resources:\nrequests: {cpu: 1}'), service));
+  await leadsWith('was rejected');
+  replace('requests', '  requests');
+  await press('Run again');
+  await leadsWith('Your pod is Ready.');
+  expect((await app.finish(createBackup(store().session.saved))).sessions).toHaveLength(1);
 });
 
 test("a Secret's value stays in memory, and a reload says so and keeps the rejection", async () => {
@@ -247,7 +258,7 @@ test('an added Ingress joins the files, each of its paths is checked, and a fix 
   await typeKeys('kubectl apply -f in.yaml\n');
   await find('button', 'Copy to the terminal', await leadsWith('in.yaml is only in this editor'));
   await typeKeys('kubectl scale deploy web --replicas=2\n');
-  await shows('To keep a fix, make it in the text too.', verdict);
+  await shows('The next run keeps only what is in the files.', verdict);
 });
 
 test('a fix is tested before it is offered, changes only its value, and can be undone', async () => {

@@ -65,13 +65,13 @@ export function cancelRun(): void {
 const hasChanges = ({ commands, futures = [] }: SessionFile, run: Run): boolean =>
   commands.length > run.commands || futures.length > 0;
 
-/** The saved session that a new run replaces: the last run's, unless it has a name, slides or work that isn't in sight. */
+/** The saved session that a new run replaces: the last run's, unless it has a name, slides or the user's commands. */
 async function placeToReuse(): Promise<string | undefined> {
   const [{ saved, file }, { last }] = [store().session, runState.getState()];
   const isOpen = openRun() !== undefined && store().activity.current.kind === 'sandbox';
   const entry = (await saved.list()).find(({ id }) => id === (isOpen ? saved.present : last?.place));
   if (!last || entry?.named) return undefined;
-  if (isOpen) return file.bookmarks?.length ? undefined : saved.present;
+  if (isOpen) return file.bookmarks?.length || hasChanges(file, last) ? undefined : saved.present;
   if (!entry) return undefined;
   const { session, place } = (await saved.read(entry.id)) as { session: SessionFile; place?: string };
   return importIdOf(session) === last.id && !hasChanges(session, last) && !session.bookmarks?.length
@@ -89,8 +89,7 @@ function remember(run: Omit<Run, 'place'>, session: SessionFile): void {
 function offerUndo(run: Run, session: SessionFile): void {
   const undo = async (): Promise<void> => {
     runState.setState({ attempt: { files: [] } });
-    if (await startSession(store(), session, { place: await placeToReuse().catch(() => undefined) }))
-      remember(run, session);
+    if (await startSession(store(), session, { place: run.place })) remember(run, session);
     else cancelRun();
   };
   const params = { message: translate('ownYaml')('restarted') };
@@ -119,7 +118,7 @@ async function openResult({ session, ...checked }: ImportResult, afterward?: () 
   store().activity.endLesson();
   store().forget(({ key, params }) => key === 'restored' || params['message'] === translate('ownYaml')('restarted'));
   if (!before) runState.setState({ previous: left });
-  else if (place && hasChanges(left.session, before)) offerUndo(before, left.session);
+  else if (hasChanges(left.session, before)) offerUndo(before, left.session);
   // Any other view may be about an object of the cluster that is gone.
   if (!before || store().view.getState().subject !== undefined) navigate({ view: 'app', mode: 'stage' }, SCRIPTED);
   afterward?.();

@@ -165,7 +165,7 @@ export function appliedFindings(run: Run, nowUs: number, isCured: boolean, t: Tr
   const isEdit = ({ atUs, key }: (typeof world.userWrites)[number]): boolean =>
     atUs >= run.startUs && atUs <= nowUs && !/^(pods|nodes|jobs)\//.test(key);
   return world.userWrites.some(isEdit)
-    ? [{ tone: 'done', title: t('applied.title'), text: t('applied.byCommand') }]
+    ? [{ tone: 'done', title: t('applied.changed'), text: t('applied.byCommand') }]
     : [];
 }
 
