@@ -35,6 +35,10 @@ test.each([
     ['node.cloudprovider.kubernetes.io/uninitialized', 'gpu', 'gpu'],
     ['taint 2', 'unhealthy 1'],
   ],
+  [
+    ['node.kubernetes.io/out-of-service', 'gpu', 'gpu'],
+    ['taint 2', 'outOfService 1'],
+  ],
   [['node-role.kubernetes.io/control-plane'], []],
 ])('tells unhealthy nodes from tainted ones: %s', (keys, expected) => {
   const nodes = keys.map((key) => ({ taints: [{ key, effect: 'NoSchedule' }] }));

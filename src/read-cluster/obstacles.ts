@@ -9,7 +9,7 @@ function categoryOf({ kind, resource }: SchedulerReason): Reason | undefined {
 }
 
 /** A reason, and the number of nodes that it rules out. */
-export interface Obstacle<What = Reason | 'unhealthy'> {
+export interface Obstacle<What = Reason | 'unhealthy' | 'outOfService'> {
   readonly what: What;
   readonly count: number;
 }
@@ -32,8 +32,12 @@ export function obstaclesIn(message: string, controlPlanes = 1): readonly Obstac
   return [...counts].map(([what, count]) => ({ what, count })).sort((a, b) => b.count - a.count);
 }
 
-/** The taints that Kubernetes adds and removes by itself as a node's conditions change. */
-const CONDITION_TAINT = /^node\.(cloudprovider\.)?kubernetes\.io\//;
+/** An administrator adds this taint to a node that is off, and has to remove it again. */
+export const OUT_OF_SERVICE_TAINT = 'node.kubernetes.io/out-of-service';
+
+/** Whether Kubernetes adds and removes a taint by itself as a node's conditions change. */
+const isConditionTaint = (key: string): boolean =>
+  /^node\.(cloudprovider\.)?kubernetes\.io\//.test(key) && key !== OUT_OF_SERVICE_TAINT;
 
 /**
  * Tells unhealthy nodes from those that were tainted on purpose, which the scheduler's message doesn't always do. Leaves
@@ -44,10 +48,12 @@ export function withNodeHealth(obstacles: readonly Obstacle[], nodes: readonly N
     .filter(({ unschedulable }) => !unschedulable)
     .map(({ taints = [] }) => taints.filter(({ effect }) => effect !== 'PreferNoSchedule').map(({ key }) => key))
     .filter((keys) => keys.length > 0 && !keys.includes('node-role.kubernetes.io/control-plane'));
-  const unhealthy = tainted.filter((keys) => keys.some((key) => CONDITION_TAINT.test(key))).length;
+  const unhealthy = tainted.filter((keys) => keys.some(isConditionTaint)).length;
+  const retired = tainted.filter((keys) => !keys.some(isConditionTaint) && keys.includes(OUT_OF_SERVICE_TAINT)).length;
   const split = ({ count }: Obstacle): Obstacle[] => [
     { what: 'unhealthy', count: Math.min(count, unhealthy) },
-    { what: 'taint', count: Math.min(count, tainted.length) - unhealthy },
+    { what: 'outOfService', count: Math.min(count - unhealthy, retired) },
+    { what: 'taint', count: Math.min(count, tainted.length) - unhealthy - retired },
   ];
   return obstacles
     .flatMap((obstacle) => (obstacle.what === 'taint' ? split(obstacle) : obstacle))

@@ -51,6 +51,23 @@ test('a node that is cordoned or off is offered before a new one', async () => {
   expect((await after(10, 'scale deployment shop --replicas=31')).footer.primary?.label).toBe('Power on node-3');
 });
 
+test('a node that is back, but still out of service, is named and offered', async () => {
+  const { after } = await open(quietShop);
+  const taint = 'taint node node-2 node.kubernetes.io/out-of-service=nodeshutdown:NoExecute';
+  const { footer, problems } = await after(60, taint, 'scale deployment shop --replicas=16');
+  expect(problems[0].text).toContain('The `out-of-service` taint rules out 1 node until you remove it.');
+  expect(footer.primary?.label).toBe('Remove the taint from node-2');
+  footer.primary.run();
+  await after(1);
+  expect((await after(60)).problems).toEqual([]);
+});
+
+test('an uncordon hides no stuck rollout', async () => {
+  const { after } = await open(quietShop);
+  await after(20, 'cordon node-2', 'set image deployment/shop shop=nginx:oops');
+  expect((await after(5, 'uncordon node-2')).footer.primary?.label).toBe('Roll back');
+});
+
 test('a bad release has one way to roll back, also among its details', async () => {
   const { after, store } = await open(quietShop);
   const { footer, document } = await after(20, 'set image deployment/shop shop=nginx:oops');

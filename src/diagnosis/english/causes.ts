@@ -18,6 +18,7 @@ export const causes = {
     cordon: 'Scheduling is disabled on {{nodes}}.',
     taint: "A taint that the pod doesn't tolerate rules out {{nodes}}.",
     unhealthy: 'A condition such as NotReady or resource pressure rules out {{nodes}}.',
+    outOfService: 'The `out-of-service` taint rules out {{nodes}} until you remove it.',
     disk: "The pod's volume isn't available on {{nodes}}.",
     labels: "The pod's node selector or affinity doesn't match {{nodes}}.",
     affinity: 'Pod affinity rules out {{nodes}}.',

@@ -83,6 +83,11 @@ const PRECEDENCE: readonly (readonly [name: string, winner: 'problem' | 'action'
   ['it harms nothing now', 'action', (one) => one.isQuiet],
   ["it's about the action's objects", 'problem', concerns],
   ["it's newer than the finished action", 'problem', (one, action) => action.result && one.sinceUs > action.atUs],
+  [
+    'it outlasts the uncordon that made room',
+    'problem',
+    (one, action) => action.params['verb'] === 'uncordoned' && !isOneOf(one.cause, 'cordon', 'resources'),
+  ],
   ['a change is making progress', 'action', (_, action) => isProgressing(action) && action.params['objectKind']],
   ['it makes requests fail', 'problem', (one) => one.failsRequests],
 ];

@@ -4,6 +4,7 @@ export const next = {
   addShop: 'Add the shop',
   deletePod: 'Delete a pod',
   powerOff: 'Power off {{node}}',
+  untaint: 'Remove the taint from {{node}}',
   uncordon: 'Uncordon {{node}}',
   addNode: 'Add a node',
   scaleBack: 'Scale {{name}} back to {{replicas}}',

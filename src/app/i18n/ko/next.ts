@@ -6,6 +6,7 @@ export const next: Translation<typeof english> = {
   addShop: '쇼핑몰 추가',
   deletePod: '파드 하나 삭제',
   powerOff: '{{node}} 전원 끄기',
+  untaint: '{{node}}의 테인트 제거',
   uncordon: '{{node}} 언코든(uncordon)',
   addNode: '노드 추가',
   scaleBack: '{{name}} 레플리카를 다시 {{replicas}}개로',

@@ -49,12 +49,14 @@ function reasonOf({ cause, because, signs }: ClusterProblem): Reason {
 
 function culpritOf(
   reason: Reason,
-  { key, values, service }: RequestSigns,
+  { key, values, service, hasLostPods }: RequestSigns,
   callee: string | undefined,
 ): string | undefined {
   if (reason === 'policy' || reason === 'dnsPolicy')
     return `networkpolicies/${values['namespace']}/${values['policy']}`;
   if (reason === 'port') return service && key;
+  // No edit brings back the pods of a failed node.
+  if (hasLostPods && reason === 'notReady') return undefined;
   return isOneOf(reason, 'cannotStart', 'crashes', 'memory', 'notReady') ? callee : undefined;
 }
 

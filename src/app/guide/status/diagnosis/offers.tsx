@@ -13,6 +13,8 @@ import { compact, type Action, type Block } from '../../document/model.ts';
 import { lessonActions } from '../next/lesson-actions.ts';
 import type { StatusFacts } from '../facts.ts';
 import { regainNode } from '../next/try-next.ts';
+import { returnedNode } from '../out-of-service.ts';
+import { OUT_OF_SERVICE_TAINT } from '../../../../read-cluster/obstacles.ts';
 import type { Explanation } from './explain.ts';
 import { mayChange, namespaceFlag, navigate, store, toView } from '../../../state/index.ts';
 import './diagnosis.css';
@@ -91,6 +93,10 @@ export function fixOf({ undo, needsNode, cause, id }: Explanation, language: Lan
     const line = `kubectl scale ${resource.slice(0, -1)}/${name} --replicas=${count}${namespaceFlag(namespace)}`;
     return { label: t('scaleBack', { name, replicas: count }), run: () => kubectl(line) };
   }
+  const node =
+    (needsNode || isOneOf(cause, 'cordon', 'unhealthyNodes', 'unschedulable')) && ownsCluster() && returnedNode();
+  if (node)
+    return { label: t('untaint', { node }), run: () => kubectl(`kubectl taint node ${node} ${OUT_OF_SERVICE_TAINT}-`) };
   // A node that is cordoned or powered off comes before a new one.
   const regained = (needsNode || isOneOf(cause, 'cordon', 'unhealthyNodes')) && ownsCluster() && regainNode(language);
   if (regained || !needsNode) return regained || undefined;

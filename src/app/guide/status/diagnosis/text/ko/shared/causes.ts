@@ -17,6 +17,7 @@ export const causes = {
     cordon: '{{nodes}}는 코든(cordon) 상태입니다.',
     taint: '{{nodes}}에는 파드가 허용하지 않는 테인트가 있습니다.',
     unhealthy: '{{nodes}}는 NotReady이거나 리소스 압박 등의 문제가 있습니다.',
+    outOfService: '{{nodes}}는 `out-of-service` 테인트를 제거해야 쓸 수 있습니다.',
     disk: '{{nodes}}에서는 볼륨을 쓸 수 없습니다.',
     labels: '{{nodes}}는 노드 셀렉터나 노드 어피니티와 맞지 않습니다.',
     affinity: '{{nodes}}는 파드 어피니티 규칙에 맞지 않습니다.',
