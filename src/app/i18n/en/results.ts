@@ -22,7 +22,7 @@ export const results = {
   foundNone: 'The Service found no Ready pods at first.',
   rollout: 'The rollout finished.',
   rollback: 'The rollback finished.',
-  rounds: 'Replacing all {{count}} pods took {{time}}, and the steps follow the first pod.',
+  rounds: 'It started {{count}} pods in {{time}}, and the steps follow the first one.',
   stoppedEarly: "A `preStop` hook can delay a pod's stop until the nodes have caught up.",
   oldPodsKept: 'The pods of that revision were still running, so none had to be created.',
   cordoned: '{{name}} was cordoned.',

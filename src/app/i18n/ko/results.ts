@@ -24,7 +24,7 @@ export const results: Translation<typeof english> = {
   foundNone: '서비스가 Ready 파드를 찾지 못했습니다.',
   rollout: '롤아웃이 끝났습니다.',
   rollback: '롤백이 끝났습니다.',
-  rounds: '파드 {{count}}개를 모두 교체하는 데 {{time}} 걸렸으며, 아래는 첫 번째 파드의 과정입니다.',
+  rounds: '파드 {{count}}개를 새로 시작하는 데 {{time}} 걸렸으며, 아래는 첫 번째 파드의 과정입니다.',
   stoppedEarly: '`preStop` 훅을 쓰면 노드가 반영할 때까지 파드의 종료를 늦출 수 있습니다.',
   oldPodsKept: '그 리비전의 파드가 계속 실행 중이어서 새로 만들 필요가 없었습니다.',
   cordoned: '{{name}}을(를) 코든했습니다.',
