@@ -87,6 +87,7 @@ const WorkingCard = memo(function WorkingCard(props: ComponentCardProps) {
   const titleWidth = innerWidth - asideWidth - (hasNumbers && !isClosed ? NUMBER_WIDTH : 0);
   const title = textWidth(id) <= titleWidth + 4 && !sharesHead && (failure || state === 'running') ? id : short;
   const hasRole = bodyHeight >= WITH_ROLE;
+  const numbersHeight = isClosed && hasNumbers ? NUMBER_WIDTH : 0;
   const isPuzzle = useHidesRoles();
   return (
     <Card
@@ -118,14 +119,14 @@ const WorkingCard = memo(function WorkingCard(props: ComponentCardProps) {
           isBeside={isBeside}
           spareHeight={isBeside || hasTag || detailed || height < ROOMY ? 0 : PADDING + (hasRole ? ROLE_HEIGHT : 0)}
           width={isBeside ? width - 40 : width}
-          height={bodyHeight - (hasRole && !isBeside ? ROLE_HEIGHT : 0)}
+          height={bodyHeight - numbersHeight - (hasRole && !isBeside ? ROLE_HEIGHT : 0)}
         />
       )}
       {!failure && !isStore && hasText && !(isClosed && hasPending) && (
         <Work
           {...{ actor, role, isClosed }}
           width={innerWidth}
-          height={bodyHeight - (isClosed && hasNumbers ? NUMBER_WIDTH : 0)}
+          height={bodyHeight - numbersHeight}
           queueHeight={pendingHeightIn(height)}
         />
       )}

@@ -14,6 +14,8 @@ interface NodeFooterProps {
 
 /** The width that two meters need, in pixels. */
 const TWO_METERS = 200;
+/** The width that both states need on one line, without short words. */
+const WHOLE_LINE = 235;
 
 /** What a node shows under its pods. */
 export function NodeFooter({ name, failure, contents: { status, hint, meters } }: NodeFooterProps) {
@@ -26,7 +28,7 @@ export function NodeFooter({ name, failure, contents: { status, hint, meters } }
           <NodeFailureStatus
             failure={failure}
             shape={isLine ? 'line' : isWide && status.height === STATUS_HEIGHT.box ? 'box' : 'lines'}
-            isBrief={status.width < 150}
+            isBrief={status.width < (isLine ? WHOLE_LINE : 150)}
           />
         </div>
       )}

@@ -20,6 +20,9 @@ test('in a corner, a note stays on the stage and takes the size that covers no w
 
 test('a letter leaves a full target, but never for another answer', () => {
   const target = { x: 100, y: 100, width: 100, height: 26 };
-  const topOf = (answers: (typeof target)[]) => placeLetter(target, { stage, answers, content: [target] }).y;
-  expect([topOf([]), topOf([{ ...target, y: 72 }])]).toEqual([86, 103]);
+  const placed = (answers: (typeof target)[]) => placeLetter(target, { stage, answers, content: [target] });
+  const above = { ...target, y: 72 };
+  expect(placed([])).toMatchObject({ y: 86 });
+  expect(placed([above])).toMatchObject({ x: 194, y: 103 });
+  expect(placed([above, { ...target, x: 202 }])).toMatchObject({ x: 177, y: 103 });
 });

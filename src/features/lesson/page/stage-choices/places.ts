@@ -83,7 +83,8 @@ export function placeLetter(target: Rect, { stage, answers, content }: Surroundi
     [right, left].map((x) => ({ x, y })),
   );
   const over = [right, left, right + 16].map((x) => ({ x, y: target.y - 14 }));
-  const places = [...(target.width > 3 * LETTER ? inside : []), ...over].map(({ x, y }) => ({
+  const beside = { x: rightOf(target) - 6, y: target.y + inset };
+  const places = [...(target.width > 3 * LETTER ? inside : []), ...over, beside].map(({ x, y }) => ({
     x: clamp(x, 0, stage.width - LETTER),
     y: Math.max(0, y),
     width: LETTER,
