@@ -95,6 +95,22 @@ test('an Apply during a rewind takes effect when the rewind has ended', async ()
   expect(store().session.file.commands.filter(({ command }) => command.type === 'apply')).toHaveLength(1);
 });
 
+test('a refused Apply just after Rewind shows its error, and keeps the earlier edits', async () => {
+  const app = await openGoal();
+  await applyWrongColor();
+  const at = editor().state.doc.toString().indexOf('sky: ');
+  act(() => editor().dispatch({ changes: { from: at, insert: 'a key: b\n  ' } }));
+  act(() => {
+    void rewindElsewhere();
+    within(lesson()).getByRole('button', { name: 'Apply' }).click();
+  });
+  await waitFor(() => expect(sky()).toBe('red'));
+  await lessonShows('Apply failed');
+  await app.wait(1_000);
+  expect(textbox()).toHaveTextContent('sky: green');
+  expect(lesson()).not.toHaveTextContent('outside this editor');
+});
+
 test('a field under the mouse is explained below the editor', async () => {
   await openGoal();
   fireEvent.mouseMove(within(textbox()).getByText('apiVersion'));

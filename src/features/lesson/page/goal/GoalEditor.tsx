@@ -1,6 +1,7 @@
 import type { Extension } from '@codemirror/state';
 import { Decoration, EditorView, ViewPlugin } from '@codemirror/view';
 import { useEffect, useEffectEvent, useRef, useState } from 'react';
+import { useStore } from 'zustand';
 import type { Action } from '../../../../app/guide/document/model.ts';
 import { translate, useTexts } from '../../../../app/i18n/index.ts';
 import { foldRanges } from '../../../../app/panels/editor/folds.ts';
@@ -99,6 +100,24 @@ function useApplyButton(player: Player, isPending: boolean, apply: () => void): 
   }, [player, isPending]);
 }
 
+interface UndoLinkProps {
+  readonly player: Player;
+  readonly kind: 'rewind' | 'reset';
+  readonly onClick: () => void;
+}
+
+/** A goal that can't be met anymore has its own Rewind button, under the reason. */
+function UndoLink({ player, kind, onClick }: UndoLinkProps) {
+  const { t } = useTexts('goal');
+  const isBroken = useStore(player.state, ({ feedback }) => feedback?.kind === 'broken');
+  if (kind === 'rewind' && isBroken) return null;
+  return (
+    <button type="button" className="link" title={t(`manifest.${kind}s`)} onClick={onClick}>
+      {t(`manifest.${kind}`)}
+    </button>
+  );
+}
+
 /** A goal's manifest in the guide. */
 export function GoalEditor({ player, manifest, hint, showsSolution }: GoalEditorProps) {
   const { t } = useTexts('goal');
@@ -140,9 +159,7 @@ export function GoalEditor({ player, manifest, hint, showsSolution }: GoalEditor
         )}
         <SolutionLink isShown={showsSolution} solution={solution} editor={box} onUse={edit} />
         <Examples player={player} beside={box} />
-        <button type="button" className="link" title={t(`manifest.${undo}s`)} onClick={() => void reset()}>
-          {t(`manifest.${undo}`)}
-        </button>
+        <UndoLink player={player} kind={undo} onClick={() => void reset()} />
       </p>
       <YamlEditor
         label={t('manifest.label')}

@@ -94,7 +94,7 @@ class GoalDraft {
   async follow(): Promise<void> {
     const source = await this.source();
     const visit = this.player.visits.at(-1);
-    if (source === undefined || !visit || this.isApplying) return;
+    if (source === undefined || !visit || this.isApplying || this.player.isRewinding) return;
     const { branch, nowUs } = store().playback.getState();
     // What was applied before the editor opened may have been typed in it.
     if (this.original === '' && visit.acted) this.typed ??= source;
@@ -110,8 +110,9 @@ class GoalDraft {
   async apply(send: (command: SimulationCommand) => Promise<CommandResult | undefined>): Promise<void> {
     const before = this.state.getState();
     // A command would be lost with the branch that a rewind is replacing.
-    const waits = !isLoaded(store());
+    const waits = this.player.isRewinding || !isLoaded(store());
     if (waits) {
+      while (this.player.isRewinding) await new Promise((resolve) => setTimeout(resolve, FOLLOW_MS));
       await whenLoaded(store());
       store().clock({ type: 'play' });
       await clockMoved();

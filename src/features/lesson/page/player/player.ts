@@ -40,7 +40,7 @@ export class Player {
   /** The learner's latest command in this step. */
   private action: { readonly atUs: number; readonly changes: boolean } | undefined;
   private asksForCheck = false;
-  private isRewinding = false;
+  isRewinding = false;
   private readonly opening: Opening;
   private tests: TaskTests | undefined;
 
