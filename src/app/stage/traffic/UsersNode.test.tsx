@@ -40,3 +40,21 @@ test("the description counts a whole minute's failures, however few bars fit", a
   await wait(80);
   for (const { description } of rows()) expect(description).toContain(' 300 failed in the last minute');
 });
+
+test("a test's chart leaves out the requests from before it", async () => {
+  const tab = await openStore();
+  const { kubectl, run, wait } = openCluster(tab);
+  await kubectl('create service clusterip empty --tcp=80');
+  await run({ type: 'traffic', service: 'empty', requestsPerSecond: 5 });
+  await wait(40);
+  const bars = () => {
+    const strip = render(<UsersBar width={900} height={34} />).getByRole('slider');
+    const count = Number(strip.ariaValueMax) - Number(strip.ariaValueMin) + 1;
+    cleanup();
+    return count;
+  };
+  expect(bars()).toBeGreaterThan(30);
+  const { nowUs } = tab.store.playback.getState();
+  tab.store.highlight.setState({ period: { fromUs: nowUs - 5_000_000, toUs: nowUs } });
+  expect(bars()).toBeLessThanOrEqual(5);
+});

@@ -73,10 +73,13 @@ export const UsersBar = memo(function UsersBar({ width, height, control }: Users
   const { before, after, isStacked, pitch, count } = measure(width, name, control !== undefined);
   const spanUs = useStageValue((store) => barSpanOf(store, viewUs(store.playback.getState()), count));
   const { tallies, nowUs } = useTallies(Math.max(MINUTE_US, (count + 1) * spanUs));
-  const { world, topology } = useAppStore();
+  const { world, topology, highlight } = useAppStore();
+  // A test's result counts only its own requests, so its chart leaves out the earlier ones.
+  const fromUs = useStore(highlight, ({ period }) => period?.fromUs ?? 0);
+  const charted = tallies.filter(({ atUs }) => atUs > fromUs);
   const [colors, versions] = [useContext(ColorsContext), versionsByIp(world, topology.getState())];
   // The current span has no bar until it's complete.
-  const marks = sinceFirstRequest(marksOf(tallies, nowUs - (nowUs % spanUs), count, spanUs)).map((mark) => ({
+  const marks = sinceFirstRequest(marksOf(charted, nowUs - (nowUs % spanUs), count, spanUs)).map((mark) => ({
     ...mark,
     byColor: answersByVersion(mark.tallies, versions).map(
       ([one, answers]) => [cssTint(colors.get(one)), answers] as const,

@@ -78,7 +78,7 @@ function wordsIn(element: Element): Measurable {
 export const surroundingsOf = (stage: Element, targets: readonly ChoiceTarget[], own: Element): Surroundings => ({
   stage: boxIn(stage, stage),
   answers: targets.flatMap(({ element, box }) => (element === own ? [] : box)),
-  content: [...stage.querySelectorAll('span, b, p, button, h3, dd, svg.lucide')]
+  content: [...stage.querySelectorAll('span, b, p, button, h3, dd, svg.lucide, .countdown')]
     .filter((element) => element !== own && !element.closest('.stage-choices'))
     .filter((element) => element.childElementCount === 0 || element.matches('button, svg'))
     .map((element) => boxIn(stage, wordsIn(element))),
