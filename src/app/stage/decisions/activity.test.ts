@@ -1,6 +1,7 @@
 import { expect, onTestFinished, test } from 'vitest';
 import { openCluster } from '../../../../tests/harness/cluster-tab.ts';
 import { openTab } from '../../../../tests/harness/tab.ts';
+import { isReady } from '../../../read-cluster/objects.ts';
 import { viewUs } from '../../state/index.ts';
 import { activityAt, holds } from './activity.ts';
 
@@ -42,6 +43,15 @@ test('a canceled eviction is predicted only in the past, also after a later comm
   expect(shown()).toBeUndefined();
   store.seek(dueUs);
   expect(shown()).toBe('tainteviction.scheduled');
+});
+
+test('no eviction is predicted on a node that is Ready again, even before its taint is removed', async () => {
+  const { run, wait, shown, store } = await withEvictionDue();
+  await run({ type: 'fault', fault: 'power-on', target: 'node-2' });
+  const node = () => store.world.object('nodes/node-2');
+  while (!isReady(node())) await wait(0.05);
+  expect(node().object.spec.taints).toContainEqual(expect.objectContaining({ effect: 'NoExecute' }));
+  expect(shown()).not.toBe('tainteviction.scheduled');
 });
 
 test('Undo shows the eviction of the future that it returns to', async () => {

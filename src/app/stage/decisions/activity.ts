@@ -1,3 +1,4 @@
+import type { Taint } from 'kubernetes-types/core/v1.d.ts';
 import type { MarkRecord, MessageRecord, ObjectRecord } from '../../../protocol/index.ts';
 import { SECOND_US } from '../../../protocol/time.ts';
 import { isReady, isTerminating } from '../../../read-cluster/objects.ts';
@@ -75,8 +76,13 @@ export function decisionBehind({ method, from, about, sentUs }: MessageRecord, m
   return method === 'create pods' ? find((mark) => mark.method.endsWith('.created-pod')) : undefined;
 }
 
-const evicts = (node: ObjectRecord | undefined): boolean =>
-  node?.object['spec']?.taints?.some(({ effect }: { effect: string }) => effect === 'NoExecute') === true;
+/** The node controller removes these from a Ready node within seconds. */
+const FAILURE_TAINT = /^node\.kubernetes\.io\/(not-ready|unreachable)$/;
+
+function evicts(node: ObjectRecord | undefined): boolean {
+  const taints: readonly Taint[] = node?.object['spec']?.taints ?? [];
+  return taints.some(({ key, effect }) => effect === 'NoExecute' && !(FAILURE_TAINT.test(key) && isReady(node!)));
+}
 
 /** Whether what a decision says about the present or the future is still so. One about the past always is. */
 export function holds({ method, about, params, atUs }: MarkRecord, world: World, nowUs: number): boolean {
