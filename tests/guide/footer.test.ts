@@ -57,7 +57,7 @@ test('a node that is back, but still out of service, is named and offered', asyn
   const { footer, problems } = await after(60, taint, 'scale deployment shop --replicas=16');
   expect(problems[0].text).toContain('The `out-of-service` taint rules out 1 node until you remove it.');
   expect(footer.primary?.label).toBe('Remove the taint from node-2');
-  footer.primary.run();
+  footer.primary!.run!();
   await after(1);
   expect((await after(60)).problems).toEqual([]);
 });

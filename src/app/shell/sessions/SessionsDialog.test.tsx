@@ -18,13 +18,16 @@ test('sessions on the same kind of cluster can be told apart', async () => {
   const saved = memorySessions();
   await openStore({ saved });
   const slides = ['<b>Welcome</b>', 'Pods'].map((name) => ({ atUs: 1, name }));
-  const standIn = { type: 'stand-in', images: ['acme/web:1'] };
+  const imported = [
+    { type: 'stand-in', images: ['acme/web:1'] },
+    { type: 'import', manifest: '[]' },
+  ] as const;
   for (const session of [
     after(shop, 'get nodes'),
     after(after(shop, 'scale deployment shop --replicas=6'), 'get pods -o wide'),
     after(podDies.session, 'get pods'),
     { ...shop, bookmarks: slides },
-    { ...shop, commands: [standIn, { type: 'import', manifest: '[]' }].map((command) => ({ atUs: 0, command })) },
+    { ...shop, commands: imported.map((command) => ({ atUs: 0, command })) },
   ]) {
     saved.leave();
     await saved.save(session);

@@ -48,7 +48,7 @@ test('a canceled eviction is predicted only in the past, also after a later comm
 test('no eviction is predicted on a node that is Ready again, even before its taint is removed', async () => {
   const { run, wait, shown, store } = await withEvictionDue();
   await run({ type: 'fault', fault: 'power-on', target: 'node-2' });
-  const node = () => store.world.object('nodes/node-2');
+  const node = () => store.world.object('nodes/node-2')!;
   while (!isReady(node())) await wait(0.05);
   expect(node().object.spec.taints).toContainEqual(expect.objectContaining({ effect: 'NoExecute' }));
   expect(shown()).not.toBe('tainteviction.scheduled');
