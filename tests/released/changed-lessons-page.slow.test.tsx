@@ -103,7 +103,7 @@ test('a teacher who chooses the changed lesson can grade with the version that w
   fireEvent.drop(dialog, { dataTransfer: { files, types: ['Files'] } });
   await press('Grade with that version');
   await shows('Graded 1 of 1');
-  await shows('13 of 13');
+  await shows(/2 of 2.*1 of 1.*Complete/);
 });
 
 test.each([
