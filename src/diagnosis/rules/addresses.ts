@@ -6,7 +6,7 @@ import { type Connection, connectionsIn } from '../connections.ts';
 import { mayListen, openPortsOf } from '../listening.ts';
 import type { Mistake } from '../model.ts';
 import { isSimilar, onlyOne } from '../names.ts';
-import { fieldName, along, at, change, listText, nameOf, present, replace, set } from '../sides.ts';
+import { fieldName, along, at, change, listText, moveInto, nameOf, present, replace, set } from '../sides.ts';
 import { isOwnName } from '../spec/hosts.ts';
 import { configuredPorts, declaredPorts } from '../spec/ports.ts';
 import { connectionSymptom, serviceSymptom } from '../symptoms.ts';
@@ -131,7 +131,13 @@ function unknownHost(cluster: Cluster, connection: Connection): AddressMistake |
   const other = at(meant, isElsewhere ? 'metadata.namespace' : 'metadata.name');
   const address =
     pod + (CLUSTER_SUFFIX.test(host) ? `${hostOf(meant, '')}.svc.cluster.local` : hostOf(meant, workload.namespace));
-  const fixes = present(connection.source && replace(side, side.value!, address), !same && change(other, name));
+  // A file that names no namespace puts both the Service and its workload in `default`.
+  const strays = isElsewhere && meant.metadata.namespace === 'default' ? selectedBy(cluster, meant) : [];
+  const fixes = present(
+    connection.source && replace(side, side.value!, address),
+    !same && change(other, name),
+    strays.length > 0 && along(moveInto(meant, here), ...strays.map(({ object }) => moveInto(object, here))),
+  );
   return {
     rule: 'host',
     variant: isElsewhere ? 'namespace' : same ? 'suffix' : 'similar',

@@ -51,7 +51,7 @@ const placeText = ({ file, line }: Place): string => [file ?? 'cluster', ...(lin
 
 /** A label that names one field leaves out the edits that come along. Any other label describes the whole fix. */
 const unnamedParts = ({ label, others = [] }: Fix): readonly Fix[] =>
-  label === 'change' || label === 'set' ? others : [];
+  label === 'change' || label === 'set' || label === 'namespace' ? others : [];
 
 export function findingOf(
   mistake: Mistake,

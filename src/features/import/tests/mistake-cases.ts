@@ -318,6 +318,7 @@ export const MISTAKE_CASES: readonly (readonly [expected: string, ...documents: 
   ['serviceName requests works', calling('db-0.peers', 'DB_HOST'), stateful('db'), peers],
   ['serviceName? untested', stateful('db'), peers],
   ['host.namespace? requests works', calling('http://api'), inOps(api)],
+  ['host.namespace? requests works works', inOps(calling('http://api')), api],
   ['host.similar? requests works works', calling('http://api-service'), api],
   [
     'host.similar notReady works works',
