@@ -201,7 +201,7 @@ export const english = {
       'Pods of **{{name}}** tolerate the failed node for longer than the drill runs. Lower `tolerationSeconds`.',
     volume: "no suitable node is left in its volume's zone.",
     outOfService:
-      'To release the pods and volumes of a node that is off, delete the Node or taint it with `node.kubernetes.io/out-of-service`.',
+      'To release the pods and volumes of a node that is off, delete the Node or taint it with `node.kubernetes.io/out-of-service:NoExecute`.',
   },
   untested: {
     title: 'Not tested',
@@ -228,7 +228,7 @@ export const english = {
     terms:
       "An outage means that a workload has no working pod. It's degraded if it has fewer than its PodDisruptionBudget asks for, or if a StatefulSet loses its majority.",
     standIns:
-      'Stand-ins run in place of your images. They pass their probes after {{seconds}} s, and one without a probe is Ready at once.',
+      'Stand-ins run in place of your images. They pass their probes after {{seconds}} s, and one without a probe is Ready at once. They never crash, and no probe restarts them for a slow start, so use `kubeglass check` to find out whether your pods start.',
     pods: "Only working pods are counted. The drill doesn't know which workloads depend on each other, or whether the remaining pods can handle the load.",
     data: 'Data loss is detected only for images that are known or named as databases, from their volume mounts. Redis and similar stores count as caches unless their settings turn on persistence.',
     controlPlane:

@@ -192,7 +192,7 @@ export const drillReport: Translation<typeof english> = {
       '**{{name}}** 파드는 톨러레이션 시간이 훈련 시간보다 길어 축출되지 않습니다. `tolerationSeconds`를 줄이세요.',
     volume: '볼륨이 있는 영역에 알맞은 노드가 남아 있지 않음.',
     outOfService:
-      '꺼진 노드의 파드와 볼륨을 해제하려면 노드를 삭제하거나 `node.kubernetes.io/out-of-service` 테인트를 추가하세요.',
+      '꺼진 노드의 파드와 볼륨을 해제하려면 노드를 삭제하거나 `node.kubernetes.io/out-of-service:NoExecute` 테인트를 추가하세요.',
   },
   untested: {
     title: '시험하지 못한 항목',
@@ -219,7 +219,7 @@ export const drillReport: Translation<typeof english> = {
     terms:
       '중단은 워크로드에 동작하는 파드가 하나도 없는 상태입니다. 가용성 저하는 파드가 PDB가 요구하는 수보다 적거나 스테이트풀셋이 과반수를 잃은 상태입니다.',
     standIns:
-      '실제 이미지 대신 모의 프로그램(stand-in)이 실행됩니다. {{seconds}}초 뒤 프로브를 통과하며, 프로브가 없으면 바로 Ready가 됩니다.',
+      '실제 이미지 대신 모의 프로그램(stand-in)이 실행됩니다. {{seconds}}초 뒤 프로브를 통과하며, 프로브가 없으면 바로 Ready가 됩니다. 크래시가 나지 않고 시작이 느려도 재시작되지 않으므로, 파드가 시작되는지는 `kubeglass check`로 확인하세요.',
     pods: '동작하는 파드 수만 셉니다. 워크로드 사이의 의존 관계나 남은 파드가 부하를 감당할 수 있는지는 확인하지 않습니다.',
     data: '데이터 손실은 알려진 데이터베이스이거나 이름이 데이터베이스로 보이는 이미지에 한해 볼륨 마운트를 보고 판단합니다. Redis와 같은 저장소는 영속성을 켜는 설정이 없으면 캐시로 간주합니다.',
     controlPlane:
