@@ -57,6 +57,7 @@ test('a pasted mistake leads the verdict on its line, and Run again tests the fi
   await shows(/Not tested.*acme\/web:1/, await leadsWith('Your pod is Ready.'));
   const sessions = async () => (await app.finish(createBackup(store().session.saved))).sessions;
   expect(await sessions()).toHaveLength(2);
+  expect(document.querySelectorAll('.notice')).toHaveLength(1);
   await press('Undo', document.querySelector<HTMLElement>('.notices')!);
   await leadsWith('was rejected');
   expect(store().world.object('configmaps/default/mine')).toBeDefined();

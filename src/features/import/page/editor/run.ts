@@ -93,6 +93,8 @@ function offerUndo(run: Run, session: SessionFile): void {
     else cancelRun();
   };
   const params = { message: translate('ownYaml')('restarted') };
+  // Undo goes back too, and also restores the verdict.
+  store().forget(({ key }) => key === 'session-kept');
   store().tell({ tone: 'info', key: 'refused', params, action: { label: 'undo', run: () => void undo() } });
 }
 

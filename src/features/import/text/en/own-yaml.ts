@@ -22,7 +22,7 @@ export const ownYaml = {
     heredoc: 'Removed the shell commands around the YAML in {{path}}.',
     indented: 'Removed the extra indentation from every line of {{path}}.',
   },
-  restarted: 'A fresh cluster replaced the one that you were working in, without your commands and changed calls.',
+  restarted: 'This is a fresh cluster. The previous one, with your commands and changed calls, is in Sessions.',
   options: 'Nodes and stand-ins',
   standInFor: 'Use a stand-in for {{image}}',
   lastRun: 'The last run used Kubernetes v{{version}}.',

@@ -24,7 +24,7 @@ export const ownYaml: Translation<typeof english> = {
     heredoc: '{{path}}에서 YAML을 감싼 셸 명령을 지웠습니다.',
     indented: '{{path}}의 모든 줄에서 불필요한 들여쓰기를 지웠습니다.',
   },
-  restarted: '작업하던 클러스터를 새 클러스터로 바꿨습니다. 실행한 명령과 수정한 호출은 옮겨지지 않습니다.',
+  restarted: '새 클러스터입니다. 실행한 명령과 수정한 호출은 세션 목록의 이전 클러스터에 남아 있습니다.',
   options: '노드와 모의 프로그램',
   standInFor: '{{image}} 대신 모의 프로그램 사용',
   lastRun: '마지막 실행에는 쿠버네티스 v{{version}} 버전을 사용했습니다.',
