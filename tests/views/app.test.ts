@@ -69,18 +69,16 @@ test('after a zone fails, the rows keep their order, and only the workload with 
   const before = order();
   await run({ type: 'fault', fault: 'power-off', target: 'node-2' });
   await wait(1);
-  expect(draw().sentences[0]).toBe(
-    "No power in zone-b. Kubernetes hasn't noticed yet. 12 workloads: 2 down, 10 unaffected.",
-  );
+  expect(draw().sentences[0]).toBe("No power in zone-b. Kubernetes hasn't noticed yet. 12 workloads: 2 down, 10 up.");
   expect(order()).toEqual(before);
   const first = namesOf(draw(), /^(Deployment|StatefulSet) /).slice(0, 2);
   expect(first.sort()).toEqual(['Deployment web', 'StatefulSet db']);
   await wait(380);
-  expect(draw().sentences[0]).toBe('No power in zone-b. 12 workloads: 1 down, 1 recovered, 10 unaffected.');
-  expect(textsOf(draw())).toEqual(expect.arrayContaining(['Disk in zone-b', "10 workloads aren't affected"]));
+  expect(draw().sentences[0]).toBe('No power in zone-b. 12 workloads: 1 down, 1 recovered, 10 up.');
+  expect(textsOf(draw())).toEqual(expect.arrayContaining(['Disk in zone-b', '10 workloads are up']));
   await kubectl(`kubectl scale deployment ${PREFIX}web --replicas=0`);
   await wait(5);
-  expect(draw().sentences[0]).toBe('No power in zone-b. 12 workloads: 1 down, 11 unaffected.');
+  expect(draw().sentences[0]).toBe('No power in zone-b. 12 workloads: 1 down, 11 up.');
 });
 
 test('a namespace shows its quota, the pods that it rejects, and who may do what', async () => {

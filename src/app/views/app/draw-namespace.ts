@@ -93,7 +93,7 @@ function drawFolded(context: Context, { namespace, folded }: PlannedNamespace, y
   const x = columns.frame.x + 8;
   const title = hasFoldTitle ? FOLD_HEIGHT : 0;
   const place = { x: x + 2, y: y + 4, maxWidth: columns.frame.width - 20 };
-  if (hasFoldTitle) sheet.text(t('unaffected', { count: folded.length }), { ...place, bold: true, ...NOTE });
+  if (hasFoldTitle) sheet.text(t('up', { count: folded.length }), { ...place, bold: true, ...NOTE });
   const perLine = tilesPerLine(columns);
   const pitch = Math.floor((columns.frame.width - 12) / perLine);
   const names = folded.map((row) => row.name);

@@ -239,7 +239,7 @@ export interface Plan {
   readonly columns: Columns;
   readonly density: Density;
   readonly namespaces: readonly PlannedNamespace[];
-  /** Whether the folded workloads get a heading that says that they aren't affected. */
+  /** Whether the folded workloads get a heading that says that they are up. */
   readonly hasFoldTitle: boolean;
 }
 

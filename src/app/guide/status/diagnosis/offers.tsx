@@ -93,12 +93,12 @@ export function fixOf({ undo, needsNode, cause, id }: Explanation, language: Lan
     const line = `kubectl scale ${resource.slice(0, -1)}/${name} --replicas=${count}${namespaceFlag(namespace)}`;
     return { label: t('scaleBack', { name, replicas: count }), run: () => kubectl(line) };
   }
-  const node =
-    (needsNode || isOneOf(cause, 'cordon', 'unhealthyNodes', 'unschedulable')) && ownsCluster() && returnedNode();
+  const lacksNode = (needsNode || isOneOf(cause, 'cordon', 'unhealthyNodes', 'unschedulable')) && ownsCluster();
+  const node = lacksNode && returnedNode();
   if (node)
     return { label: t('untaint', { node }), run: () => kubectl(`kubectl taint node ${node} ${OUT_OF_SERVICE_TAINT}-`) };
   // A node that is cordoned or powered off comes before a new one.
-  const regained = (needsNode || isOneOf(cause, 'cordon', 'unhealthyNodes')) && ownsCluster() && regainNode(language);
+  const regained = lacksNode && regainNode(language);
   if (regained || !needsNode) return regained || undefined;
   return canAddNode() ? { label: t('addNode'), run: () => void runSteps([addNodeStep()]) } : undefined;
 }
