@@ -43,6 +43,6 @@ test("the features' entries have their places in the menus, the palette and the 
   const options = await screen.findAllByRole('option');
   expect(options.map(({ dataset }) => dataset['value']!.replace('actions action ', '')).join(' ')).toContain(
     'stage present text ways notes slides tour cluster restart sessions import drill files share language theme-light ' +
-      'theme-dark theme-system keys curriculum open-lesson write-lesson homework-handOut homework-grade lecture',
+      'theme-dark theme-system keys manual curriculum open-lesson write-lesson homework-handOut homework-grade lecture',
   );
 });
