@@ -3,6 +3,7 @@ import { contributedCode } from '../../feature-api/index.ts';
 import { useTexts } from '../../i18n/index.ts';
 import { Button } from '../../ui/index.ts';
 import { lazy } from '../../ui/lazy.tsx';
+import { useScreen } from '../useScreen.ts';
 
 const AskResults = lazy(() => import('../palette/AskResults.tsx').then((module) => module.AskResults), {
   needs: [contributedCode('palette')],
@@ -20,13 +21,14 @@ export function AskBox() {
     toggle.current!.focus();
     toggle.current!.scrollIntoView({ block: 'center' });
   };
+  const { isPhone } = useScreen();
   const listsAll = isBrowsing && query.trim() === '';
   return (
     <div role="search" className="ask">
       <input
         type="search"
         aria-label={t('ask')}
-        placeholder={t('askExample')}
+        placeholder={t(isPhone ? 'ask' : 'askExample')}
         value={query}
         onFocus={AskResults.prefetch}
         onChange={({ target }) => (setQuery(target.value), setBrowsing(false))}

@@ -11,6 +11,8 @@ import { isOver, type TakeNodes } from './useDraggedNodes.ts';
 
 /** A node that is dropped farther than this from its place is powered off. In screen pixels. */
 const POWER_OFF_DISTANCE = 120;
+/** The same for a phone's row, which is lower than a card. */
+const ROW_DISTANCE = 80;
 /** The same over the tray. That opens under a phone's last row, which a slip of the finger must not power off. */
 const TRAY_DISTANCE = 24;
 /** How much of the tray stays visible under a card, in screen pixels. */
@@ -30,8 +32,10 @@ interface Drag {
   readonly zoom: number;
 }
 
-const isPulledOut = (position: XYPosition, home: XYPosition, overTray: boolean, zoom: number): boolean =>
-  zoom * Math.hypot(position.x - home.x, position.y - home.y) > (overTray ? TRAY_DISTANCE : POWER_OFF_DISTANCE);
+function isPulledOut({ position: home, data }: Node, { position, overTray, zoom }: Drag): boolean {
+  const least = overTray ? TRAY_DISTANCE : data['isRow'] === true ? ROW_DISTANCE : POWER_OFF_DISTANCE;
+  return zoom * Math.hypot(position.x - home.x, position.y - home.y) > least;
+}
 
 /** The graph nodes that draw something between cards. */
 const FOLLOWERS = new Set(['subject', 'wires', 'requests']);
@@ -47,7 +51,7 @@ function withDrag(graph: Node[], routes: Routes, drag: Drag | undefined): { node
     ...(card.data['isRow'] === true && { x: drag.position.x }),
   };
   const id = card.type === 'worker' ? String(card.data['name']) : card.id;
-  const isPulled = !drag.isOff && isPulledOut(drag.position, home, drag.overTray, drag.zoom);
+  const isPulled = !drag.isOff && isPulledOut(card, drag);
   const layout = withHeldNode(routes.layout, { id, home, position, isPulled });
   const nodes = graph.map((node) => {
     if (node === card) return { ...node, position, data: { ...node.data, isHeld: true }, zIndex: HELD_LAYER };
@@ -100,9 +104,8 @@ export function useNodeDrag(graph: Node[], routes: Routes) {
       return { id: card.id, position, sight, zoom, isOff, overTray: isInTray(at, card.id, position) };
     };
     const release = (at: Spot): void => {
-      const { position, overTray, zoom } = dragTo(at);
-      if (isOff ? !overTray : isPulledOut(position, card.position, overTray, zoom))
-        fault(isOff ? 'power-on' : 'power-off', name);
+      const last = dragTo(at);
+      if (isOff ? !last.overTray : isPulledOut(card, last)) fault(isOff ? 'power-on' : 'power-off', name);
     };
     startDrag(from, { move: (at) => setDrag(dragTo(at)), drop: () => setDrag(undefined), release });
   };

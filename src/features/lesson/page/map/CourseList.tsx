@@ -104,7 +104,9 @@ function UpNext({ course, isNew }: { readonly course: Course; readonly isNew: bo
       </Button>
       <span>
         <b>{next.title[language]}</b>
-        <span className="course__note">{statusOf(next, course, t)}</span>
+        <span className="course__note">
+          {hour.entries.includes(next) ? statusOf(next, course, t) : t('course.beyondHour')}
+        </span>
       </span>
     </p>
   );

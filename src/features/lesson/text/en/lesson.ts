@@ -104,6 +104,7 @@ export const lesson = {
     partProgress: '{{part}}: {{done}} of {{total}} done',
     partLeft: '{{done}} of {{total}} done, about {{minutes}} minutes left',
     toDo: 'Not completed',
+    beyondHour: 'Not part of the first hour',
     allDone: "You've finished every lesson and challenge",
     challenge: 'Challenge: {{title}}',
     moreChallenges: 'More challenges',

@@ -106,6 +106,7 @@ export const lesson: Translation<typeof english> = {
     partProgress: '{{part}}: {{total}}개 중 {{done}}개 완료',
     partLeft: '{{total}}개 중 {{done}}개 완료, 약 {{minutes}}분 남음',
     toDo: '미완료',
+    beyondHour: '한 시간 코스 밖의 레슨',
     allDone: '모든 레슨과 도전 과제를 마쳤습니다',
     challenge: '도전 과제: {{title}}',
     moreChallenges: '다른 도전 과제',
