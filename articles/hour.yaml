@@ -14,18 +14,18 @@ first-visit:
   reworded:
     en:
       "Select **Apply** to send it to the cluster.": We send it to the cluster.
-      "Drag node-2 down to cut its power, or focus it and press P. You can also use the button below.": Now we cut the power to node-2, which runs one of the pods.
+      "Drag node-2 down to cut its power, or use the button below.": Now we cut the power to node-2, which runs one of the pods.
       "You're about to power": We're about to power
       "Watch the new pod on {{host}}.": "{{node}} starts up and joins the cluster again, with no pods."
-      "Drag the timeline to look back at any moment, or break something else.": ""
+      "Drag the timeline to look back at any moment, or break something else. On a phone, tap the clock to see the timeline.": ""
     ko:
       "디플로이먼트를 만드세요": 디플로이먼트 만들기
       "**적용**을 눌러 API 서버로 보내세요.": 이 파일을 클러스터에 보냅니다.
       "## 노드의 전원을 끄세요": "## 노드의 전원 끄기"
-      "node-2를 아래로 드래그하거나, 포커스를 두고 P를 눌러 전원을 끄세요. 아래 버튼을 눌러도 됩니다.": 이제 파드 하나가 실행 중인 node-2의 전원을 끕니다.
+      "node-2를 아래로 드래그하거나 아래 버튼을 눌러 전원을 끄세요.": 이제 파드 하나가 실행 중인 node-2의 전원을 끕니다.
       "## 노드의 전원을 다시 켜세요": "## 노드의 전원 다시 켜기"
       "{{host}}의 새 파드를 지켜보세요.": "{{node}}이(가) 부팅되어 파드가 없는 상태로 클러스터에 돌아옵니다."
-      "타임라인을 드래그해서 지난 시점을 살펴보거나, 다른 장애를 일으켜 보세요.": ""
+      "타임라인을 드래그해서 지난 시점을 살펴보거나, 다른 장애를 일으켜 보세요. 휴대폰에서는 시계를 누르면 타임라인이 나옵니다.": ""
 
 the-house:
   lead:
