@@ -61,6 +61,9 @@ export const ComponentCard = (props: ComponentCardProps) =>
     <WorkingCard {...props} />
   );
 
+/** Whether a card has too little height for rows under its name. */
+const isLow = ({ height, isClosed }: ComponentCardProps): boolean => height < (isClosed === undefined ? 80 : TWO_ROWS);
+
 /** A client of the API server: its name, its role and what it is doing. */
 const WorkingCard = memo(function WorkingCard(props: ComponentCardProps) {
   const { actor, width, height, isClosed } = props;
@@ -76,8 +79,7 @@ const WorkingCard = memo(function WorkingCard(props: ComponentCardProps) {
   const sharesHead = hasPending && pendingHeightIn(height, isClosed) === 0;
   const hasNumbers = useNumbersIn(actor).length > 0;
   const isStore = id === 'etcd';
-  const isLow = height < (isClosed === undefined ? 80 : TWO_ROWS);
-  const isBeside = isStore && !failure && state === 'running' && isLow && width >= BESIDE_WIDTH;
+  const isBeside = isStore && !failure && state === 'running' && isLow(props) && width >= BESIDE_WIDTH;
   const bodyHeight = isBeside ? height - 2 : height < TWO_LINES ? 0 : height - (height < ROOMY ? 19 : CARD_HEAD);
   const hasText = height >= TWO_LINES || width >= 200;
   const version = useActorVersion(actor);
