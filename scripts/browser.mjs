@@ -15,8 +15,7 @@ const args = [
   '--disable-sync',
 ];
 
-// The newest that runs on Node 20.19.
-const packaged = '@sparticuz/chromium@147.0.0';
+const packaged = '@sparticuz/chromium@158.0.1';
 
 /**
  * Says what it does when that takes long. Rejects when there is no browser and none can be had.

@@ -1,5 +1,5 @@
 // node scripts/run-ts.mjs FILE.ts [ARGUMENT…]: bundles a TypeScript entry and its imports, then runs it in Node.
-// Node 20 reads no TypeScript; a bundle also starts faster and is what a bench should measure.
+// A bundle starts faster than the sources, and is what a bench should measure.
 import { spawnSync } from 'node:child_process';
 import { existsSync, rmSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
@@ -25,13 +25,13 @@ export async function bundle(entry, { outDir = ownFolder, plugins = [], others =
     publicDir: false,
     plugins,
     define: defineBuild(),
-    // Node 20 runs what is written here as it stands; packages other than Node's own are bundled too.
+    // Packages other than Node's own are bundled too.
     ssr: { noExternal: true },
     build: {
       ssr: true,
       outDir,
       emptyOutDir: true,
-      target: 'node20',
+      target: 'node26',
       minify: false,
       rollupOptions: {
         input: { [name]: resolve(entry), ...others },

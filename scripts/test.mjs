@@ -3,5 +3,5 @@ import { spawnSync } from 'node:child_process';
 import { ensureReady, root } from './setup.mjs';
 
 ensureReady();
-const args = ['--import', '@oxc-node/core/register', 'scripts/checks/main.ts', ...process.argv.slice(2)];
+const args = ['scripts/checks/main.ts', ...process.argv.slice(2)];
 process.exitCode = spawnSync(process.execPath, args, { cwd: root, stdio: 'inherit' }).status ?? 1;

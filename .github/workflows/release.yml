@@ -17,7 +17,7 @@ jobs:
       - uses: actions/checkout@v6
       - uses: actions/setup-node@v6
         with:
-          node-version: 20
+          node-version: 26
       - name: Check the tag, and take the release notes from the changelog
         run: |
           mkdir "$RUNNER_TEMP/release"
@@ -62,10 +62,9 @@ jobs:
     permissions:
       id-token: write
     steps:
-      # Trusted publishing needs a newer npm than Node.js 20 has.
       - uses: actions/setup-node@v6
         with:
-          node-version: lts/*
+          node-version: 26
       - uses: actions/download-artifact@v7
         with:
           name: release

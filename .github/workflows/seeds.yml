@@ -17,6 +17,6 @@ jobs:
       - uses: actions/checkout@v6
       - uses: actions/setup-node@v6
         with:
-          node-version: 20
+          node-version: 26
           cache: npm
       - run: npm run test:sweeps -- --only seeds --only play --all-seeds

@@ -16,14 +16,9 @@ permissions:
 jobs:
   test:
     runs-on: ubuntu-latest
-    strategy:
-      fail-fast: false
-      matrix:
-        # The oldest supported Node.js, and for the gate also the current long-term support release.
-        node: ${{ fromJSON(inputs.full && '["20"]' || '["20", "lts"]') }}
     # As root on Debian, the tests install their browsers and the fonts that the screenshots were made with.
     container:
-      image: node:${{ matrix.node }}-bookworm
+      image: node:26-bookworm
       options: --init --shm-size=2g
     timeout-minutes: ${{ inputs.full && 240 || 45 }}
     steps:
@@ -49,6 +44,6 @@ jobs:
         if: failure()
         uses: actions/upload-artifact@v7
         with:
-          name: screenshots-${{ matrix.node }}
+          name: screenshots
           path: tests/browser/artifacts
           if-no-files-found: ignore

@@ -4,7 +4,4 @@ export const v8Flags: readonly string[] = [
   '--max-semi-space-size=64',
   // Helper threads would only wait for a core.
   '--single-threaded-gc',
-  // Node.js 20 optimizes thousands of functions that never repay it, so wait about nine times as long. Later versions
-  // have a cheaper compiler for those, and reject the flag.
-  ...(process.versions.node.startsWith('20.') ? ['--interrupt-budget=600000'] : []),
 ];

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import {
   emptyTables,
@@ -110,8 +110,8 @@ function expectWorld(world: World, changes: readonly WireChange[], untilUs: numb
 }
 
 describe('the world', () => {
-  test('folded to any instants in any order it equals the changes up to there, indexes included', () => {
-    fc.assert(
+  test('folded to any instants in any order it equals the changes up to there, indexes included', async () => {
+    await fc.assert(
       fc.property(history, fc.array(fc.integer({ min: -1, max: 200 }), { maxLength: 12 }), (changes, instants) => {
         const world = new World();
         world.append(changes, true);
@@ -125,8 +125,8 @@ describe('the world', () => {
     );
   });
 
-  test('changes that arrive while one looks back wait, and are there when one returns', () => {
-    fc.assert(
+  test('changes that arrive while one looks back wait, and are there when one returns', async () => {
+    await fc.assert(
       fc.property(history, fc.nat(60), fc.integer({ min: 0, max: 150 }), (changes, cut, us) => {
         const world = new World();
         const early = changes.slice(0, cut);
@@ -142,8 +142,8 @@ describe('the world', () => {
     );
   });
 
-  test('a truncated history goes on as another one', () => {
-    fc.assert(
+  test('a truncated history goes on as another one', async () => {
+    await fc.assert(
       fc.property(history, history, fc.integer({ min: 0, max: 150 }), (changes, others, us) => {
         const world = new World();
         world.append(changes, true);

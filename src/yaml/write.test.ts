@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { oddValue } from '../../tests/harness/yaml-values.ts';
 import { readYaml, toYaml } from './index.ts';
@@ -77,8 +77,8 @@ spec:
     expect(toYaml({ a10: 1, a2: 1, aB: 1, a_b: 1 })).toBe('a_b: 1\na2: 1\na10: 1\naB: 1\n');
   });
 
-  it('is read back as what it was, whatever that is', () => {
-    fc.assert(
+  it('is read back as what it was, whatever that is', async () => {
+    await fc.assert(
       fc.property(oddValue, (value) => {
         expect(readYaml(toYaml(value))).toEqual(value);
       }),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { desktop, Kubeglass, phone } from './page.ts';
@@ -62,7 +62,7 @@ test.each([
     await kubectl(page, `create deployment app-${app} --image=nginx:1.27 --replicas=2 --port=80`);
     await kubectl(page, `expose deployment app-${app}`);
   }
-  for (const step of fc.sample(anyStep, { seed, numRuns: 30 })) {
+  for (const step of await fc.sample(anyStep, { seed, numRuns: 30 })) {
     expect(complaints).toEqual([]);
     await step(page);
     // Shorter than an animation, so that the next step interrupts it.

@@ -65,7 +65,7 @@ test.each(SEEDS)(
   'no control is covered, nothing overflows, and the view changes only on request (seed %i)',
   async (seed) => {
     const { page, complaints, touch } = await open(seed);
-    const random = randomNumbers(seed);
+    const random = await randomNumbers(seed);
     const pick: Pick = (all) => all[Math.floor(random() * all.length)]!;
     const lines: string[] = [];
     let { controls } = await settledSurvey(page);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { decodeManifest } from '../../src/simulation/components/kubectl/manifest/decode.ts';
@@ -85,7 +85,7 @@ function edited(object: object, edits: readonly Edit[]): unknown {
 }
 
 // A client can send anything. The request may be accepted or rejected, but no component may crash.
-test('20,000 damaged manifests break neither kubectl nor the control plane', () => {
+test('20,000 damaged manifests break neither kubectl nor the control plane', async () => {
   const objects = manifests();
   let cluster = new PageCluster(3, 'page');
   let count = 0;
@@ -94,7 +94,7 @@ test('20,000 damaged manifests break neither kubectl nor the control plane', () 
     how: fc.constantFrom('remove' as const, 'replace' as const),
     value: fc.nat(1_000),
   });
-  fc.assert(
+  await fc.assert(
     fc.property(
       fc.nat(objects.length - 1),
       fc.array(edit, { maxLength: 4 }),

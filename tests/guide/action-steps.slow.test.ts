@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, onTestFinished, test } from 'vitest';
 import { faultTools } from '../../src/app/kit/faults/menus.ts';
 import { actionName } from '../../src/app/kit/steps/names.ts';
@@ -81,7 +81,7 @@ test.each(runs)(
       )?.slice(prefix.length) ?? 'none';
     const move = fc.tuple(fc.nat(9), fc.nat(999), fc.nat(999), fc.constantFrom(0.003, 0.3, 2, 12, 70, 330));
     const results = new Map<number, string>();
-    for (const [kind, which, target, seconds] of fc.sample(move, { seed, numRuns: 30, unbiased: true })) {
+    for (const [kind, which, target, seconds] of await fc.sample(fc.noBias(move), { seed, numRuns: 30 })) {
       const fault = pick(possibleFaults(kind === 0 ? pick(faultTools(), which)! : 'repair'), target);
       const line = pick(LINES, which)!
         .replace('POD', named('pods/default/', target))

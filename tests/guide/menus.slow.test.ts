@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, onTestFinished, test } from 'vitest';
 import { faultTools } from '../../src/app/kit/faults/menus.ts';
 import { isReady } from '../../src/read-cluster/objects.ts';
@@ -101,10 +101,9 @@ test.each([2])(
     const cluster = await open();
     const { store } = cluster;
     const { world } = store;
-    const plan = fc.sample(fc.tuple(fc.nat(2), fc.nat(999), fc.nat(999), fc.constantFrom(2, 5, 14)), {
+    const plan = await fc.sample(fc.noBias(fc.tuple(fc.nat(2), fc.nat(999), fc.nat(999), fc.constantFrom(2, 5, 14))), {
       seed,
       numRuns: 14,
-      unbiased: true,
     });
     const pick = <T>(all: readonly T[], at: number): T | undefined => all[at % all.length];
     for (const [menu, item, target, seconds] of plan) {

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { freshSession } from '../../src/protocol/sessions/fresh-session.ts';
 import { workers, type Topology } from '../../src/protocol/scenarios/topology.ts';
 import { openCluster, type ClusterTab } from './cluster-tab.ts';
@@ -89,11 +89,9 @@ export async function randomCluster(seed: number, nodes: number, workloads: numb
     faults: fc.array(fc.tuple(fc.constantFrom('power-off', 'fill-memory'), fc.nat(nodes - 1)), { maxLength: 2 }),
     seconds: fc.constantFrom(5, 70),
   });
-  const { prefix, nodePrefix, zones, faults, seconds, ...rest } = fc.sample(plan, {
-    seed,
-    numRuns: 1,
-    unbiased: true,
-  })[0]!;
+  const { prefix, nodePrefix, zones, faults, seconds, ...rest } = (
+    await fc.sample(fc.noBias(plan), { seed, numRuns: 1 })
+  )[0]!;
   const usual = workers({ count: nodes, zones, storage: true, metrics: true, dns: true });
   const topology = { ...usual, nodes: usual.nodes.map((node) => ({ ...node, name: nodePrefix + node.name })) };
   const cluster = await startCluster(topology, String(seed));

@@ -1,5 +1,5 @@
 // Runs before every test file.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterAll } from 'vitest';
 
 // Freezes objects from the simulated etcd, so code that changes one fails at once.

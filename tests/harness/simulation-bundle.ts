@@ -41,7 +41,7 @@ async function buildBundles(outDir: string): Promise<void> {
       outDir,
       emptyOutDir: false,
       sourcemap: true,
-      target: 'node20',
+      target: 'node26',
       rolldownOptions: { input, output: { entryFileNames: '[name].mjs', chunkFileNames: 'part-[name].mjs' } },
     },
   });

@@ -8,11 +8,6 @@ const isWatching = !process.argv.includes('run');
 
 export const plugins = isWatching ? [] : [simulationBundle];
 
-/** From Node.js 25 on, its own `localStorage` would hide that of jsdom or of a test. Node.js 20 rejects the flag. */
-const withoutWebStorage = ['--no-experimental-webstorage'].filter((flag) =>
-  process.allowedNodeEnvironmentFlags.has(flag),
-);
-
 /** The options that every Vitest configuration shares. */
 export const nodeTests = {
   root: join(import.meta.dirname, '../..'),
@@ -21,7 +16,8 @@ export const nodeTests = {
   // Test files share a worker's modules, so the simulation and the browser start once for each worker.
   isolate: false,
   maxWorkers: 2,
-  execArgv: [...v8Flags, ...withoutWebStorage],
+  // Node.js has its own `localStorage`, which would hide that of jsdom or of a test.
+  execArgv: [...v8Flags, '--no-experimental-webstorage'],
   // Keeps transformed modules between runs.
-  experimental: { fsModuleCache: true },
+  fsModuleCache: true,
 } satisfies TestUserConfig;

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 
 /** String fragments that YAML might parse as another type or as syntax. */
 const pieces = [

@@ -56,7 +56,7 @@ async function type(line: string): Promise<string> {
     JSON.stringify({ type: 'command', id: 1, command: { type: 'terminal', terminal: 'page', input: `${line}\n` } }),
   );
   for (;;) {
-    const text = String((await messages.next()).value[0]);
+    const text = String((await messages.next()).value![0]);
     const message = JSON.parse(text);
     if (message.type === 'frame') socket.send(JSON.stringify({ type: 'ack', seq: message.seq }));
     if (message.id === 1) return (socket.close(), text);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { milliValue } from '../../src/simulation/apimachinery/quantity.ts';
 import { kubeControllerManagerProgram } from '../../src/simulation/components/kube-controller-manager/program.ts';
@@ -95,8 +95,8 @@ const step = fc.oneof(
   },
 );
 
-test('whatever is made, changed and deleted, the quota is never exceeded, and what it counts becomes the truth', () => {
-  fc.assert(
+test('whatever is made, changed and deleted, the quota is never exceeded, and what it counts becomes the truth', async () => {
+  await fc.assert(
     fc.property(fc.array(step, { minLength: 1, maxLength: 25 }), fc.integer({ min: 0, max: 1_000 }), (steps, seed) => {
       const api = world(`quota ${seed}`);
       for (const requests of steps) {

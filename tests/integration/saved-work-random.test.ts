@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { leaveActivity, stayInCluster } from '../../src/app/state/activities/activity-switch.ts';
 import { readProgress, SavedProgress } from '../../src/features/lesson/page/progress/progress.ts';
@@ -136,7 +136,10 @@ const seeds = Array.from({ length: Number(process.env['SEEDS'] ?? 8) }, (_, inde
 
 test.each(seeds)('random use of several tabs loses nothing (seed %i)', async (seed) => {
   const user = new User(new FakeBrowser({ hasLocks: seed % 4 !== 0 }));
-  for (const { action, choice, host, ...when } of fc.sample(step, { seed, numRuns: ACTIONS_PER_RUN, unbiased: true })) {
+  for (const { action, choice, host, ...when } of await fc.sample(fc.noBias(step), {
+    seed,
+    numRuns: ACTIONS_PER_RUN,
+  })) {
     await actions[action]![1](user, user.tabs[when.tab % user.tabs.length]!, choice);
     await turns(when.turns);
     if (host !== 'busy') for (const { page } of user.tabs) page.step(host === 'answers');

@@ -1,5 +1,5 @@
 import { connect } from 'node:net';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { parseServeOptions } from '../../src/hosts/node/options.ts';
 import { startServer } from '../../src/hosts/node/server.ts';
 import { parseSessionFile } from '../../src/protocol/index.ts';
@@ -26,7 +26,7 @@ export async function fuzz(count: number, seed: number): Promise<Fuzzed> {
   });
   const statuses = new Map<number, number>();
   const failures: (WireRequest & { answer: string })[] = [];
-  const all = fc.sample(requests, { numRuns: count, seed });
+  const all = await fc.sample(requests, { numRuns: count, seed });
   const one = async (request: WireRequest): Promise<void> => {
     const answer = await exchange(server.port, request);
     const status = Number(/^HTTP\/1\.1 (\d+)/.exec(answer)?.[1] ?? 0);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 
 /** A raw HTTP request, which may be invalid. */
 export interface WireRequest {

@@ -13,8 +13,8 @@ type Move = Step & { readonly ownsClock: boolean };
 /** Returns the next step, `skip` if it isn't possible now, or undefined at the end. */
 type Chooser = (visit: Visit, index: number) => Move | 'skip' | undefined;
 
-function randomSteps(seed: number, count: number): Chooser {
-  const random = randomNumbers(seed);
+async function randomSteps(seed: number, count: number): Promise<Chooser> {
+  const random = await randomNumbers(seed);
   const pick = <T>(all: readonly T[]): T => all[Math.floor(random() * all.length)]!;
   const tickets = Object.values(sources).flatMap((source) => Array.from({ length: source.weight }, () => source));
   return (visit, index) => {
@@ -63,8 +63,8 @@ export class Tester {
     return tester;
   }
 
-  playSeed(seed: number, steps: number): Promise<Outcome> {
-    return this.play(randomSteps(seed, steps));
+  async playSeed(seed: number, steps: number): Promise<Outcome> {
+    return this.play(await randomSteps(seed, steps));
   }
 
   /** Leaves out the steps that aren't possible. */

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, onTestFinished, test } from 'vitest';
 import { changeLanguage } from '../../src/app/i18n/index.ts';
 import { callsFigure } from '../../src/app/views/app/calls/figure.ts';
@@ -300,7 +300,7 @@ test('in any graph, each line joins its two cards and passes behind none', async
   const rows = cards.filter(({ type }) => type === 'row');
   const places = fc.nat(rows.length - 1);
   const calls = fc.uniqueArray(fc.tuple(places, places), { minLength: 1, maxLength: 40, selector: String });
-  fc.assert(
+  await fc.assert(
     fc.property(calls, fc.constantFrom(laptop, rooms.desktop, rooms.phone), (pairs, room) => {
       const linked = pairs.filter(([from, to]) => from !== to).map((pair) => pair.map((at) => rows[at]!));
       const links = linked.map(([from, to]) => ({ ...edges.at(-1)!, from: from!.key, to: to!.key }));

@@ -1,4 +1,4 @@
-import { ReactFlow, ReactFlowProvider, useStore as useFlow } from '@xyflow/react';
+import { ReactFlow, ReactFlowProvider, useViewportStore } from '@xyflow/react';
 import '@xyflow/react/dist/base.css';
 import { useMemo, useRef, useState, type DOMAttributes, type PointerEvent } from 'react';
 import { createPortal } from 'react-dom';
@@ -180,7 +180,7 @@ function Graph({ routes, viewport, watching, trayPlace }: SizedProps & { readonl
   const [large, setLarge] = useState<LargeClusterOnStage>();
   const takeNodes = isConcealed || isLocked ? undefined : drag.take;
   const { fingers, handlers: grab } = useGrab({ takeNodes, takePart, scrolls: fit.isMovable });
-  const zoomedIn = useFlow((state) => large !== undefined && state.transform[2] > AMONG_NODES);
+  const zoomedIn = useViewportStore((state) => large !== undefined && state.transform[2] > AMONG_NODES);
   const { highlighting, nodes } = useHighlighted(drag.nodes);
   const isLaneInUse = useStageValue(usesLane);
   const shown = useMemo(() => (large ? [...nodes, ...large.nodes] : nodes), [nodes, large]);

@@ -1,4 +1,4 @@
-import { useStoreApi } from '@xyflow/react';
+import { useReactFlowStoreApi } from '@xyflow/react';
 import { useState } from 'react';
 
 /**
@@ -9,7 +9,7 @@ import { useState } from 'react';
  * outer element, the browser reports a ResizeObserver loop error.
  */
 export function useUnmeasuredNodes(): void {
-  const flow = useStoreApi();
+  const flow = useReactFlowStoreApi().optionsStore;
   // Not an effect, because React Flow keeps the function that it finds in its first render.
   useState(() => flow.setState({ updateNodeInternals: () => undefined }));
 }

@@ -1,6 +1,5 @@
 // The entry of the bundle behind bin/kubeglass.mjs and its threads. It finds what features add by their file names, which
 // only works in a bundle, so tests can't import this file.
-import { setFlagsFromString } from 'node:v8';
 import { parentPort } from 'node:worker_threads';
 import { answerJob, type JobFile, type JobRequest } from '../../session/jobs/job.ts';
 import type { Command } from './command.ts';
@@ -22,8 +21,6 @@ export async function serve(argv: readonly string[], appFolder: string): Promise
 export async function runCommand(name: string, argv: readonly string[]): Promise<number> {
   const path = Object.keys(commands).find((file) => file.endsWith(`/${name}.command.ts`));
   if (path === undefined) throw new Error(`${name}: unknown command`);
-  // A command ends too soon to gain from much inlining, which costs Node.js 20 a seventh of its CPU time in compiling.
-  if (process.versions.node.startsWith('20.')) setFlagsFromString('--max-inlined-bytecode-size-cumulative=200');
   const { command } = await commands[path]!();
   return command(argv, { openThread: (limits) => new Thread(new URL(import.meta.url), limits) });
 }

@@ -14,7 +14,9 @@ export class Thread implements JobWorker {
 
   constructor(entry: URL, resourceLimits?: ResourceLimits) {
     this.worker = new Worker(entry, { resourceLimits });
-    this.worker.on('message', (data) => this.onmessage?.({ data })).on('error', (error) => this.onerror?.(error));
+    this.worker
+      .on('message', (data) => this.onmessage?.({ data }))
+      .on('error', (error: Error) => this.onerror?.(error));
   }
 
   postMessage(request: JobRequest): void {

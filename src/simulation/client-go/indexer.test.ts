@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { KubeObject } from '../apimachinery/meta.ts';
 import { byController, CONTROLLER_INDEX, Indexer } from './indexer.ts';
@@ -43,13 +43,13 @@ describe('an indexer', () => {
     expect(indexer.byIndex('no such index', 'x').size).toBe(0);
   });
 
-  it('answers through an index what a walk through everything would find', () => {
+  it('answers through an index what a walk through everything would find', async () => {
     const step = fc.record({
       name: fc.constantFrom('a', 'b', 'c', 'd'),
       labels: fc.uniqueArray(fc.constantFrom('x', 'y', 'z')),
       remove: fc.boolean(),
     });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(step, { maxLength: 40 }), (steps) => {
         const indexer = new Indexer();
         indexer.addIndex('label', byLabel);

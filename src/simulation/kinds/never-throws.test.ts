@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { RandomObject } from '../../../tests/harness/random-object.ts';
 import type { KubeObject } from '../apimachinery/meta.ts';
@@ -61,8 +61,8 @@ const withNewerFields = modelled.filter(({ kind }) =>
 test.each([
   ...modelled.map((kind) => [kind.kind, versionOf(kind), kind, releaseOf()] as const),
   ...withNewerFields.map((kind) => [kind.kind, LATEST_VERSION, kind, releaseOf(LATEST_VERSION)] as const),
-])('no %s of %s is too odd to be judged and printed', (_name, _version, kind, release) => {
-  fc.assert(
+])('no %s of %s is too odd to be judged and printed', async (_name, _version, kind, release) => {
+  await fc.assert(
     fc.property(fc.nat(), fc.nat(), (one, other) => {
       expect(everything(kind, anObject(kind, one, release), anObject(kind, other, release), release)).not.toHaveLength(
         0,

@@ -35,7 +35,7 @@ export async function allJobs(): Promise<Job[]> {
   });
   return [
     ...sessions,
-    { suite: 'yaml', name: 'yaml', folder: conformance, checkNames: yamlChecks().map(({ name }) => name) },
+    { suite: 'yaml', name: 'yaml', folder: conformance, checkNames: (await yamlChecks()).map(({ name }) => name) },
     ...pageJobs(join(conformance, 'golden/pages')),
   ];
 }
@@ -46,7 +46,7 @@ export async function runJob(job: Job, cluster: ServedCluster, show: boolean): P
   try {
     if (job.suite === 'yaml') {
       const { compareYaml, yamlChecks } = await loadYaml();
-      return compareYaml(yamlChecks());
+      return compareYaml(await yamlChecks());
     }
     return job.suite === 'differential' ? await runSession(job, client, show) : [await runPage(job, client)];
   } catch (error) {

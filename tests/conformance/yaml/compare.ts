@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { isDeepStrictEqual } from 'node:util';
 import { toYaml } from '../../../src/yaml/index.ts';
 import { oddValue } from '../../harness/yaml-values.ts';
@@ -14,7 +14,7 @@ interface YamlCheck {
 }
 
 /** The recorded texts, damaged variants of them, and texts from our YAML writer. */
-export function yamlChecks(seed = 1): YamlCheck[] {
+export async function yamlChecks(seed = 1): Promise<YamlCheck[]> {
   const unique = uniqueNames();
   const check = (kind: string, text: string, ours = () => readByUs(text)): YamlCheck => ({
     name: unique(`${kind} ${JSON.stringify(text)}`),
@@ -28,8 +28,10 @@ export function yamlChecks(seed = 1): YamlCheck[] {
   });
   return [
     ...texts.map((text) => check('recorded', text)),
-    ...fc.sample(damaged(texts), { numRuns: 1000, seed }).map((text) => check('damaged', text)),
-    ...fc.sample(object, { numRuns: 500, seed }).map((value) => check('written', toYaml(value), () => ({ value }))),
+    ...(await fc.sample(damaged(texts), { numRuns: 1000, seed })).map((text) => check('damaged', text)),
+    ...(await fc.sample(object, { numRuns: 500, seed })).map((value) =>
+      check('written', toYaml(value), () => ({ value })),
+    ),
   ];
 }
 

@@ -7,5 +7,7 @@ import { record } from './readings.ts';
 const { values } = parseArgs({ options: { record: { type: 'boolean' }, seed: { type: 'string', default: '1' } } });
 if (values.record) record();
 
-const allNames = yamlChecks().map(({ name }) => name);
-process.exitCode = printVerdict(judge(compareYaml(yamlChecks(Number(values.seed))), knownDifferences.yaml, allNames));
+const allNames = (await yamlChecks()).map(({ name }) => name);
+process.exitCode = printVerdict(
+  judge(compareYaml(await yamlChecks(Number(values.seed))), knownDifferences.yaml, allNames),
+);

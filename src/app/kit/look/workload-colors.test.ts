@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { assignColors, distinctColors, HUES, withoutShades, workloadStyle, type Colors } from './workload-colors.ts';
@@ -7,7 +7,7 @@ const set = (workload: string, number: number) => `default/ReplicaSet/${workload
 const versions = [...'abcdefgh'].flatMap((workload) => [0, 1, 2].map((number) => set(workload, number)));
 const workloadOf = (version: string) => version.slice(0, -1);
 
-test('a workload has its own hue, its versions have their own shades, and neither changes while it has pods', () => {
+test('a workload has its own hue, its versions have their own shades, and neither changes while it has pods', async () => {
   const live = fc.uniqueArray(fc.constantFrom(...versions));
   const property = fc.property(fc.array(live, { maxLength: 20 }), (moments) => {
     let [colors, before]: [Colors, readonly string[]] = [new Map(), []];
@@ -21,7 +21,7 @@ test('a workload has its own hue, its versions have their own shades, and neithe
       [colors, before] = [next, now];
     }
   });
-  fc.assert(property, { seed: 25 });
+  await fc.assert(property, { seed: 25 });
 });
 
 test.each([
@@ -65,14 +65,14 @@ test('one release after another alternates between the two most different shades
   expect([...colors.values()]).toEqual([0, HUES, 0, HUES]);
 });
 
-test('of many releases, those that are compared have different colors, and without shades all have one', () => {
+test('of many releases, those that are compared have different colors, and without shades all have one', async () => {
   const releases = [0, 1, 2, 3, 4, 5, 6, 7].map((number) => set('shop', number));
   const colors = releases.reduce<Colors>((before, one) => assignColors(before, [one], []), new Map());
   const property = fc.property(fc.subarray(releases, { maxLength: 6 }), (shown) => {
     const distinct = distinctColors(colors, shown);
     expect(new Set(shown.map((one) => distinct.get(one))).size).toBe(shown.length);
   });
-  fc.assert(property, { seed: 25 });
+  await fc.assert(property, { seed: 25 });
   // A release keeps its color when older ones leave the picture, and the first two look as in the other views.
   const [early, late] = [0, 2].map((from) => [...distinctColors(colors, releases.slice(from, 4)).values()]);
   expect(late).toEqual(early);

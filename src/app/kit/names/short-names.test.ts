@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { sharedPrefix, shorten, shortNames } from './short-names.ts';
 
@@ -21,9 +21,9 @@ test('names that differ only in the middle show that part', () => {
   expect(names.map((name) => shortNames(names, within(11)).get(name))).toEqual(['…europe-ga…', '…africa-ga…']);
 });
 
-test('short names fit and differ', () => {
+test('short names fit and differ', async () => {
   const name = fc.array(fc.constantFrom('api', 'gateway', 'storage', 'a', 'b'), { minLength: 1, maxLength: 6 });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(name, { maxLength: 30 }), fc.integer({ min: 5, max: 20 }), (parts, most) => {
       const names = parts.map((words) => words.join('-'));
       const short = [...shortNames(names, within(most), sharedPrefix(names)).values()];

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { oddText } from '../../../../tests/harness/yaml-values.ts';
 import { defaultTopology } from '../../../protocol/index.ts';
@@ -39,9 +39,9 @@ test('a change of one field keeps the rest, comments and all', () => {
   expect(change(timed, ['timings', 'nodeEvictionRate'], undefined)).toBe(text);
 });
 
-test('whatever somebody types into a field is read back from the text', () => {
+test('whatever somebody types into a field is read back from the text', async () => {
   const typed = oddText.filter((word) => word.length <= 250);
-  fc.assert(
+  await fc.assert(
     fc.property(typed, typed, (name, zone) => {
       const changed = change(change(text, ['name'], name), ['nodes', 0, 'zones'], [zone, 'b']);
       const { topology } = read(changed, 's').session!;

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { readYaml } from '../../../yaml/index.ts';
 import { editYaml, type Path } from './yaml-edit.ts';
@@ -61,7 +61,7 @@ function changeData(data: Data, [step, ...rest]: Path, value: unknown): void {
   else delete data[step!];
 }
 
-test('any series of changes reads back as the changed data, and keeps the comments around it', () => {
+test('any series of changes reads back as the changed data, and keeps the comments around it', async () => {
   const paths: Path[] = [['name'], ['map', 'a'], ['map', 'b'], ['new', 'a', 'b'], ['list', 0, 'a'], ['list', 0, 'b']];
   const value = fc.constantFrom<unknown[]>(undefined, 1, 'a: #b', [], ['x'], [{ a: [1] }], { a: { b: 'no' } });
   const changes = fc.array(
@@ -71,7 +71,7 @@ test('any series of changes reads back as the changed data, and keeps the commen
     ),
     { maxLength: 8 },
   );
-  fc.assert(
+  await fc.assert(
     fc.property(fc.constantFrom(...documents), changes, (original, steps) => {
       let text = original;
       const data = readYaml(text) as Data;

@@ -17,7 +17,7 @@ export async function openDropped(sources: readonly FileSource[]): Promise<void>
   const dropped = await readDropped(sources);
   if ('refusal' in dropped) {
     if (dropped.refusal === 'tooLarge') return openSources(sources);
-    return refuse(translate('panels')(`manifest.${dropped.refusal}`, dropped.params));
+    return refuse(translate('panels')(`manifest.${dropped.refusal}`, { file: '', line: 0, ...dropped.params }));
   }
   const message = await openFile(name, dropped.manifest, 'objects');
   if (message !== undefined) refuse(message);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { ticksOf } from './axis.ts';
 
@@ -9,8 +9,8 @@ test('round moments, as people say them', () => {
   expect(ticksOf(3_590 * S, 3_720 * S, 3).map(({ text }) => text)).toEqual(['1:00:00', '1:01:00', '1:02:00']);
 });
 
-test('never more than there is room for, all within the range, evenly', () => {
-  fc.assert(
+test('never more than there is room for, all within the range, evenly', async () => {
+  await fc.assert(
     fc.property(
       fc.integer({ min: 0, max: 10 ** 12 }),
       fc.integer({ min: 1, max: 10 ** 13 }),

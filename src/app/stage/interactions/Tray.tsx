@@ -1,4 +1,4 @@
-import { useStore as useFlow, ViewportPortal } from '@xyflow/react';
+import { useViewportStore, ViewportPortal } from '@xyflow/react';
 import { useContext, useState, type PointerEvent, type Ref } from 'react';
 import { createPortal } from 'react-dom';
 import { useStore } from 'zustand';
@@ -48,7 +48,9 @@ export function Tray({ offer, ref, place }: TrayProps) {
   const buttonWidth = BUTTON_WIDTH[isBrief ? 'icon' : 'whole'];
   const itemWidth = Math.max(0, ...off.map((name) => buttonWidth + MONO_WIDTH * labelOf(name).length));
   const reserved = RESERVED_WIDTH[place ? 'bar' : 'bottom'];
-  const fitting = useFlow(({ width }) => Math.max(1, Math.floor((width - reserved) / (itemWidth || Infinity))));
+  const fitting = useViewportStore(({ width }) =>
+    Math.max(1, Math.floor((width - reserved) / (itemWidth || Infinity))),
+  );
   // The legend of the pods' colors takes the rest of the strip.
   const shown = off.slice(0, isNameless(useContext(SharedGridContext)) && !place ? 1 : fitting);
   if (offer) return <DropTarget {...offer} ref={ref} />;
@@ -86,8 +88,8 @@ function MoreItems({ names }: { readonly names: readonly string[] }) {
 /** The open tray. It's part of the graph, so that the dragged card can be above it, but it doesn't pan or zoom. */
 function DropTarget({ hint, over, held, ref }: TrayOffer & Pick<TrayProps, 'ref'>) {
   const { t } = useTexts('stage');
-  const [x, y, zoom] = useFlow(({ transform }) => transform);
-  const [width, height] = [useFlow((flow) => flow.width), useFlow((flow) => flow.height)];
+  const [x, y, zoom] = useViewportStore(({ transform }) => transform);
+  const [width, height] = [useViewportStore((flow) => flow.width), useViewportStore((flow) => flow.height)];
   const [from, to] = held ? [held.position.x, held.position.x + held.home.width].map((at) => x + at * zoom) : [0, 0];
   // The hint stays beside the card, on the left if there is room. A row leaves none on either side.
   const beside = from! >= Math.min(HINT_WIDTH, width - to!) ? { right: width - from! } : { left: to };

@@ -1,4 +1,4 @@
-import { useReactFlow, useStoreApi, type Node, type XYPosition } from '@xyflow/react';
+import { useReactFlow, useReactFlowStoreApi, type Node, type XYPosition } from '@xyflow/react';
 import { useCallback, useMemo, useRef, useState } from 'react';
 import { store, voidsStorm } from '../../state/index.ts';
 import type { Rect } from '../../kit/look/geometry.ts';
@@ -81,7 +81,7 @@ function useTray(graph: Node[]) {
  * Escape cancels the drag.
  */
 export function useNodeDrag(graph: Node[], routes: Routes) {
-  const flow = useStoreApi();
+  const flow = useReactFlowStoreApi().viewportStore;
   const { tray, isInTray } = useTray(graph);
   const [drag, setDrag] = useState<Drag>();
   const take: TakeNodes = (from, [name = '']) => {

@@ -1,4 +1,4 @@
-import { useStoreApi } from '@xyflow/react';
+import { useReactFlowStoreApi } from '@xyflow/react';
 import { useEffect, useMemo, useRef } from 'react';
 import { SECOND_US } from '../../../protocol/time.ts';
 import { useTexts } from '../../i18n/index.ts';
@@ -30,7 +30,7 @@ export function LargeClusterLayer({ ground, view }: { readonly ground: Ground; r
   const painter = useRef<LargeClusterPainter | null>(null);
   const stale = useRef(true);
   const own = useAppStore();
-  const flow = useStoreApi();
+  const flow = useReactFlowStoreApi().viewportStore;
   const theme = useTheme();
   const words = usePaintedWords();
   const firstWords = useRef(words);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { bottomOf, rightOf, type Size } from '../../kit/look/geometry.ts';
 import { layoutStage, type LayoutInput } from './layout.ts';
@@ -40,7 +40,7 @@ const anyCluster = fc.record({
 /** An open control plane is the subject. It scrolls if it is large, so only the shop's is tried. */
 const anyChanges = fc.oneof({ arbitrary: anyCluster, weight: 4 }, fc.constant({ fold: 'open' } as const));
 
-test.each(ROOMS)('up to 12 nodes fit into %o, with the subject in sight and the rest counted', (size) => {
+test.each(ROOMS)('up to 12 nodes fit into %o, with the subject in sight and the rest counted', async (size) => {
   const property = fc.property(fc.nat(11), fc.nat(2), fc.nat(11), anyChanges, (others, zones, at, changes) => {
     const subject = `node-${1 + (at % (others + 1))}`;
     const input: LayoutInput = {
@@ -62,7 +62,7 @@ test.each(ROOMS)('up to 12 nodes fit into %o, with the subject in sight and the 
     // Only a phone has to leave nodes out.
     if (size.width >= 700) expect(listed).toEqual([]);
   });
-  fc.assert(property, { seed: 24, numRuns: 300 });
+  await fc.assert(property, { seed: 24, numRuns: 300 });
 });
 
 test.each([266, 310, 430])('on a phone with %d px, three nodes are rows, and a failed one has its status', (height) => {

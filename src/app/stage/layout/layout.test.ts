@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { graphOf } from '../graph.ts';
 import { exitOf, podLine } from '../nodes/pod-line.ts';
@@ -118,7 +118,7 @@ const anyStage = fc
   })
   .map((input) => ({ input, layout: layoutOf(input) }));
 
-const holds = (check: (of: { input: Partial<LayoutInput>; layout: Layout }) => void): void =>
+const holds = (check: (of: { input: Partial<LayoutInput>; layout: Layout }) => void): Promise<void> =>
   fc.assert(fc.property(anyStage, check), { seed: 24, numRuns: 300 });
 
 test("an internal Service leaves the users' Service under the first two nodes' wires", () => {
@@ -210,7 +210,7 @@ describe('any cluster in any size', () => {
       }
     }));
 
-  test("a node's contents don't overlap, and a wire touches only its own pod, wherever the pods are", () => {
+  test("a node's contents don't overlap, and a wire touches only its own pod, wherever the pods are", async () => {
     const taken = fc.uniqueArray(fc.nat(40), { minLength: 1, maxLength: 20 });
     const property = fc.property(anyStage, taken, anyNeeds, ({ layout }, all, needs) => {
       const [card = { width: 200, height: 200 }] = layout.nodes.values();
@@ -231,10 +231,10 @@ describe('any cluster in any size', () => {
         expect(segments(points).flatMap(touched)).toEqual(hasBranches(grid) ? [pods[at]] : []);
       }
     });
-    fc.assert(property, { seed: 24, numRuns: 200 });
+    await fc.assert(property, { seed: 24, numRuns: 200 });
   });
 
-  test('no line from the users or an entry crosses a card', () => {
+  test('no line from the users or an entry crosses a card', async () => {
     const widths = fc.integer({ min: 300, max: 1_500 });
     const property = fc.property(
       widths,
@@ -265,7 +265,7 @@ describe('any cluster in any size', () => {
         expect(lines.flatMap(segments).filter((line) => cards.some((card) => overlap(line, card)))).toEqual([]);
       },
     );
-    fc.assert(property);
+    await fc.assert(property);
   });
 
   test("a row of Services keeps its order when one more doesn't fit", () => {
@@ -281,7 +281,7 @@ describe('any cluster in any size', () => {
     expect([...layoutTraffic(input, 400, 0, true, true).services.keys()]).toEqual(services.slice(0, 2));
   });
 
-  test('the names of up to 30 workloads fit on their pods, and stay distinct', () => {
+  test('the names of up to 30 workloads fit on their pods, and stay distinct', async () => {
     const word = fc.constantFrom('api', 'notification', 'storage', 'primary', 'replica', 'worker', 'v2');
     const name = fc.array(word, { minLength: 1, maxLength: 4 }).map((words) => words.join('-'));
     const names = fc.uniqueArray(name, { minLength: 1, maxLength: 30 });
@@ -292,7 +292,7 @@ describe('any cluster in any size', () => {
       expect(new Set(labels).size).toBe(all.length);
       expect(labels.filter((label) => textWidth(label) > width)).toEqual([]);
     });
-    fc.assert(property, { seed: 24 });
+    await fc.assert(property, { seed: 24 });
   });
 
   test('entries are between the Services and the users', () =>

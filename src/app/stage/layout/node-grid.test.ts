@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { Size } from '../../kit/look/geometry.ts';
 import { cellAt, neighbour, rectOf, type Cell, type NodeGrid } from './node-grid.ts';
@@ -26,8 +26,8 @@ const cells = (rack: NodeGrid): Cell[] =>
   rack.zones.flatMap(({ nodes }, zone) => nodes.map((_, index) => ({ zone, index })));
 
 describe('a rack of cells', () => {
-  test('each machine has one cell, which is found again at its middle', () => {
-    fc.assert(
+  test('each machine has one cell, which is found again at its middle', async () => {
+    await fc.assert(
       fc.property(
         fc.integer({ min: 61, max: 700 }),
         fc.integer({ min: 1, max: 12 }),

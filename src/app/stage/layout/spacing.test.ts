@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { SHOP_STAGE } from '../../../../tests/harness/shop-layout.ts';
 import { gridFor, placeAt, podHeightFor } from '../nodes/slots.ts';
@@ -64,7 +64,7 @@ test.each([
   expect(gridFor(2, nodeRegions(card).pods).size).toBe('large');
 });
 
-test('wider gaps leave whole cards and two rows of named pods, also on a failed node', () => {
+test('wider gaps leave whole cards and two rows of named pods, also on a failed node', async () => {
   const anySize = fc.record({
     width: fc.integer({ min: 500, max: 1400 }),
     height: fc.integer({ min: 400, max: 800 }),
@@ -79,7 +79,7 @@ test('wider gaps leave whole cards and two rows of named pods, also on a failed 
     expect(gridFor(4, nodeRegions(card).pods).height).toBeGreaterThanOrEqual(podHeightFor(1));
     expect(gridFor(4, podsWithoutPower(card)).height).toBeGreaterThanOrEqual(podHeightFor(1));
   });
-  fc.assert(property, { seed: 24, numRuns: 200 });
+  await fc.assert(property, { seed: 24, numRuns: 200 });
 });
 
 test.each<[string, Size, Partial<LayoutInput>]>([

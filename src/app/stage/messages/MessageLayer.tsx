@@ -1,4 +1,4 @@
-import { useStoreApi } from '@xyflow/react';
+import { useReactFlowStoreApi } from '@xyflow/react';
 import { useContext, useEffect, useRef, useState } from 'react';
 import { useStore } from 'zustand';
 import { useAppStore } from '../../state/index.ts';
@@ -31,7 +31,7 @@ export function MessageLayer({ routes, watching = false }: { readonly routes: Ro
   const palette = useRef<Palette | null>(null);
   const [catcher, setCatcher] = useState<MarkerPicker | null>(null);
   const [caught, setCaught] = useState<Caught | null>(null);
-  const flow = useStoreApi();
+  const flow = useReactFlowStoreApi().viewportStore;
   const store = useAppStore();
   // On the API server's bar, the label of a message to or within a node would name the wrong sender.
   const isAtNode = useStore(store.storyPlayer.state, ({ scene }) =>

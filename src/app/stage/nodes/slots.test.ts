@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import {
   assignSlots,
@@ -16,9 +16,9 @@ import {
   type Slots,
 } from './slots.ts';
 
-test('a pod never changes its place while it lives, and no two share one', () => {
+test('a pod never changes its place while it lives, and no two share one', async () => {
   const rounds = fc.array(fc.uniqueArray(fc.constantFrom(...'abcdefghij'), { maxLength: 10 }), { maxLength: 20 });
-  fc.assert(
+  await fc.assert(
     fc.property(rounds, (lists) => {
       let slots: Slots = new Map();
       for (const keys of lists) {
@@ -93,7 +93,7 @@ test("a node with few pods draws them at the size of the fullest node's", () => 
   }
 });
 
-test('pods never overflow their field, and the most important one is always drawn', () => {
+test('pods never overflow their field, and the most important one is always drawn', async () => {
   const fields = fc.record({ width: fc.integer({ min: 60, max: 300 }), height: fc.integer({ min: 7, max: 60 }) });
   const property = fc.property(fields, fc.integer({ min: 1, max: 110 }), (field, count) => {
     const keys = Array.from({ length: count }, (_, at) => `pod-${at}`);
@@ -102,7 +102,7 @@ test('pods never overflow their field, and the most important one is always draw
     expect([slots.has(keys.at(-1)!), new Set(slots.values()).size]).toEqual([true, slots.size]);
     expect(placeAt(grid, Math.max(...slots.values())).y + grid.height).toBeLessThanOrEqual(field.height);
   });
-  fc.assert(property, { seed: 24 });
+  await fc.assert(property, { seed: 24 });
 });
 
 test('pods keep their size within the reserved slots, and get it back after a crowd', () => {
@@ -117,7 +117,7 @@ test('pods keep their size within the reserved slots, and get it back after a cr
   expect(Object.fromEntries(closeGaps(thinned, 4).slots)).toEqual({ c: 2, g: 0 });
 });
 
-test('the pods that are visible while their size changes never overlap', () => {
+test('the pods that are visible while their size changes never overlap', async () => {
   const field = { width: 236, height: 106 };
   const counts = fc.integer({ min: 1, max: 30 });
   const property = fc.property(counts, counts, (from, to) => {
@@ -129,5 +129,5 @@ test('the pods that are visible while their size changes never overlap', () => {
       for (const b of starts.slice(at + 1))
         expect(Math.abs(a.x - b.x) >= after.width || Math.abs(a.y - b.y) >= after.height).toBe(true);
   });
-  fc.assert(property, { seed: 24 });
+  await fc.assert(property, { seed: 24 });
 });

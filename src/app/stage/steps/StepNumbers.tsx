@@ -1,4 +1,4 @@
-import { useStore as useFlow } from '@xyflow/react';
+import { useViewportStore } from '@xyflow/react';
 import { useContext, type SyntheticEvent } from 'react';
 import { useStore } from 'zustand';
 import { useShallow } from 'zustand/react/shallow';
@@ -36,7 +36,7 @@ function Row({ own, room }: { readonly own: readonly StepNumber[]; readonly room
   const { t } = useTexts('mechanism');
   const { selected, toggle } = useStore(useContext(NumbersContext));
   // A target needs 24 CSS pixels, which are fewer stage pixels on a magnified stage.
-  const size = useFlow(({ transform }) =>
+  const size = useViewportStore(({ transform }) =>
     clamp(Math.ceil(NUMBER_WIDTH / transform[2]), LEAST_NUMBER_WIDTH, NUMBER_WIDTH),
   );
   const count = Math.max(1, Math.floor(room / size));

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { KINDS, podCodes, SEATS, type FleetBlock, type FleetNode, type PodFamily } from '../../../protocol/index.ts';
 import { LargeCluster } from './large-cluster.ts';
@@ -120,8 +120,8 @@ function expectSeats(largeCluster: LargeCluster): void {
 }
 
 describe('a fleet', () => {
-  test('folded to any instants in any order it is what the changes up to there make', () => {
-    fc.assert(
+  test('folded to any instants in any order it is what the changes up to there make', async () => {
+    await fc.assert(
       fc.property(
         steps,
         fc.integer({ min: 1, max: 30 }),
@@ -143,8 +143,8 @@ describe('a fleet', () => {
     );
   });
 
-  test('what arrives while somebody looks back waits for them', () => {
-    fc.assert(
+  test('what arrives while somebody looks back waits for them', async () => {
+    await fc.assert(
       fc.property(steps, fc.integer({ min: 1, max: 20 }), fc.nat(100), (list, size, us) => {
         const largeCluster = new LargeCluster();
         const [first, ...later] = blocksOf(list, size);

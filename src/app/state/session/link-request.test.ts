@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { askedBy, writtenInstant } from './link-request.ts';
 
@@ -21,8 +21,8 @@ test.each([
   expect(askedBy(hash)).toEqual(asked);
 });
 
-test('an instant is found again to the microsecond', () => {
-  fc.assert(
+test('an instant is found again to the microsecond', async () => {
+  await fc.assert(
     fc.property(fc.nat(9_999 * 60_000_000), (us) => {
       expect(askedBy(`#at=${writtenInstant(us)}`).at).toBe(us);
     }),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import {
   freshSession,
@@ -102,9 +102,9 @@ describe('parseSessionFile', () => {
     expect(parsed.ok && 'script' in parsed.value).toBe(false);
   });
 
-  test('never throws, whatever it is given', () => {
-    fc.assert(fc.property(fc.anything(), (value) => void parseSessionFile(value)));
-    fc.assert(fc.property(fc.anything(), (value) => void parseCommand(value)));
+  test('never throws, whatever it is given', async () => {
+    await fc.assert(fc.property(fc.anything(), (value) => void parseSessionFile(value)));
+    await fc.assert(fc.property(fc.anything(), (value) => void parseCommand(value)));
   });
 });
 
@@ -129,8 +129,8 @@ describe('share links', () => {
 
   test.each([encodeShareLink(session), OF_TODAY])(
     'a damaged link is refused, never thrown, and never half a session',
-    (link) => {
-      fc.assert(
+    async (link) => {
+      await fc.assert(
         fc.property(fc.nat(link.length - 1), fc.string({ minLength: 0, maxLength: 3 }), (at, noise) => {
           const decoded = decodeShareLink(link.slice(0, at) + noise);
           if (decoded.ok) expect(decoded.value).toEqual(session);

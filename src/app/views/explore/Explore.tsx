@@ -1,4 +1,4 @@
-import { type Edge, MarkerType, type NodeChange, ReactFlow, ReactFlowProvider, useReactFlow } from '@xyflow/react';
+import { type Edge, MarkerType, type NodeChangeset, ReactFlow, ReactFlowProvider, useReactFlow } from '@xyflow/react';
 import { type ReactNode, useEffect, useMemo, useState } from 'react';
 import { useStore } from 'zustand';
 import { useTexts } from '../../i18n/index.ts';
@@ -104,7 +104,7 @@ function Canvas({ graph, selected }: { readonly graph: ExploreGraph | null; read
   const edges = useMemo(() => (graph ? edgesOf(graph, selected) : []), [graph, selected]);
   const select = (box: Box): void => store().selection.getState().select({ kind: 'object', key: box.keys[0]! });
   // Also handles selecting a box with Enter.
-  const choose = (changes: readonly NodeChange<ObjectNodeData>[]): void => {
+  const choose = (changes: NodeChangeset<ObjectNodeData>): void => {
     for (const change of changes)
       if (change.type === 'select' && change.selected) select(nodes.find(({ id }) => id === change.id)!.data.box);
   };

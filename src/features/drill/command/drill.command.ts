@@ -19,7 +19,7 @@ import { type Job, parse } from './options.ts';
 import { reportLines } from './report.ts';
 import { isIgnored, matches, withinScope } from './scope.ts';
 import { fail, listOf, printable, showProgress, usageError, wrap } from '../../import/command/text.ts';
-import { askerOf, type DrillRunner, optimizeOnlyHotCode, tryFailures } from './threads.ts';
+import { askerOf, type DrillRunner, tryFailures } from './threads.ts';
 
 const USAGE = 'usage: kubeglass drill [options] FILE…  (- reads standard input; --help lists the options)';
 
@@ -86,7 +86,6 @@ async function drill(argv: readonly string[], runner: DrillRunner): Promise<numb
   const files = await readInputs(paths, options.kustomization !== undefined).catch((error: Error) => error);
   if (files instanceof Error) return fail([files.message]);
   showProgress('Importing…');
-  optimizeOnlyHotCode();
   // The threads load their code while this one imports.
   runner.warmUp();
   const result = runImport(files, options);

@@ -1,18 +1,9 @@
-import { setFlagsFromString } from 'node:v8';
 import type { SessionFile } from '../../../protocol/index.ts';
 import type { JobRunner } from '../../../session/jobs/runner.ts';
 import type { Ask } from '../logic/advice.ts';
 import type { DrillReply, DrillRequest, Failure, FailureOutcome } from '../logic/types.ts';
 
 export type DrillRunner = JobRunner<DrillRequest, DrillReply>;
-
-/**
- * A drill runs a lot of code a few thousand times each. Node.js 20 would spend a third of the CPU time optimizing that
- * code, on cores that the other threads need. Later versions don't have this flag.
- */
-export function optimizeOnlyHotCode(): void {
-  if (process.versions.node.startsWith('20.')) setFlagsFromString('--interrupt-budget=1000000');
-}
 
 /** Rejects if a simulation crashes or a thread can't start. */
 export const askerOf = (runner: DrillRunner): Ask =>

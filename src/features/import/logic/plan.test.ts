@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { sixNodes } from '../../../../tests/harness/dumps.ts';
 import { starterChart } from '../../../simulation/components/helm/built-in/starter.ts';
@@ -291,7 +291,7 @@ describe('what is added and left out', () => {
   });
 });
 
-test('a dump with any value replaced or missing is planned without an exception', () => {
+test('a dump with any value replaced or missing is planned without an exception', async () => {
   const items = plan(sixNodes('full.yaml')).objects;
   const node = {
     apiVersion: 'v1',
@@ -306,7 +306,7 @@ test('a dump with any value replaced or missing is planned without an exception'
       ? Object.keys(value).flatMap((key) => [[...path, key], ...paths(value[key], [...path, key])])
       : [];
   const junk = fc.constantFrom<unknown>(undefined, null, 7, '', 'x', [], [null], [{}], {});
-  fc.assert(
+  await fc.assert(
     fc.property(
       fc.array(fc.tuple(fc.constantFrom(...paths(samples)), junk), { minLength: 6, maxLength: 12 }),
       (changes) => {

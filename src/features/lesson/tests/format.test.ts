@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { MAX_LESSON_BYTES, problemMessage, type Parsed } from '../logic/format/problems.ts';
@@ -121,13 +121,13 @@ test('a view comes from the step, the lesson or `show`, and leaves the revision 
   expect(named.revision).toBe(plain.revision);
 });
 
-test('a damaged file is read or refused, and never throws', () => {
+test('a damaged file is read or refused, and never throws', async () => {
   const edit = fc.tuple(
     fc.nat(example.length),
     fc.nat(40),
     fc.constantFrom('', ':', '\t', '`', '- ', '\n', '{', '*a', '#'),
   );
-  fc.assert(
+  await fc.assert(
     fc.property(edit, ([at, removed, inserted]) => {
       const parsed = readLesson(example.slice(0, at) + inserted + example.slice(at + removed));
       expect(parsed.ok || parsed.problems.every(({ line }) => line >= 1)).toBe(true);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { applyConflict } from './conflict.ts';
 import { compareValues } from './compare.ts';
@@ -328,8 +328,8 @@ function after(writes: readonly { who: string; config: unknown; kind: string }[]
 }
 
 describe('managed fields: always', () => {
-  it('an apply is idempotent', () => {
-    fc.assert(
+  it('an apply is idempotent', async () => {
+    await fc.assert(
       fc.property(fc.array(write, { maxLength: 5 }), config, (writes, said) => {
         const before = after(writes);
         const once = applied(before.object, said, before.managed, 'alice', true);
@@ -340,8 +340,8 @@ describe('managed fields: always', () => {
     );
   });
 
-  it('what was applied is so, and the applier owns exactly it', () => {
-    fc.assert(
+  it('what was applied is so, and the applier owns exactly it', async () => {
+    await fc.assert(
       fc.property(fc.array(write, { maxLength: 5 }), config, (writes, said) => {
         const before = after(writes);
         const { object, managed } = applied(before.object, said, before.managed, 'alice', true);
@@ -354,8 +354,8 @@ describe('managed fields: always', () => {
     );
   });
 
-  it('after a forced apply, nobody else owns what it changed', () => {
-    fc.assert(
+  it('after a forced apply, nobody else owns what it changed', async () => {
+    await fc.assert(
       fc.property(fc.array(write, { maxLength: 5 }), config, (writes, said) => {
         const before = after(writes);
         const { object, managed } = applied(before.object, said, before.managed, 'dave', true);
@@ -366,8 +366,8 @@ describe('managed fields: always', () => {
     );
   });
 
-  it('every conflict is about a field that its owner owns and the configuration says', () => {
-    fc.assert(
+  it('every conflict is about a field that its owner owns and the configuration says', async () => {
+    await fc.assert(
       fc.property(fc.array(write, { maxLength: 5 }), config, (writes, said) => {
         const { object, managed } = after(writes);
         const outcome = apply(rules, object, said, managed, applier('dave'), TIME, false);
@@ -381,8 +381,8 @@ describe('managed fields: always', () => {
     );
   });
 
-  it('the sets of a comparison share nothing, and equal objects have none', () => {
-    fc.assert(
+  it('the sets of a comparison share nothing, and equal objects have none', async () => {
+    await fc.assert(
       fc.property(config, config, (a, b) => {
         const { added, modified, removed } = compareValues(type, a, b);
         for (const [x, y] of [
@@ -397,8 +397,8 @@ describe('managed fields: always', () => {
     );
   });
 
-  it('sets obey the laws of sets', () => {
-    fc.assert(
+  it('sets obey the laws of sets', async () => {
+    await fc.assert(
       fc.property(config, config, (a, b) => {
         const [x, y] = [fieldSetOf(type, a), fieldSetOf(type, b)];
         expect(x.minus(y).union(x.intersect(y)).equals(x)).toBe(true);

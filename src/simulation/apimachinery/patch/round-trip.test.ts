@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { deepEqual } from '../equality.ts';
 import { applyMergePatch } from './merge-patch.ts';
@@ -34,8 +34,8 @@ const deployment = fc.record({
 });
 
 describe('patches', () => {
-  it('bring one object to another', () => {
-    fc.assert(
+  it('bring one object to another', async () => {
+    await fc.assert(
       fc.property(deployment, deployment, (before, after) => {
         const patched = applyStrategicMergePatch(
           before,
@@ -49,8 +49,8 @@ describe('patches', () => {
     );
   });
 
-  it('three ways: after applying there is nothing left to do', () => {
-    fc.assert(
+  it('three ways: after applying there is nothing left to do', async () => {
+    await fc.assert(
       fc.property(deployment, deployment, deployment, (applied, wanted, live) => {
         const patched = applyStrategicMergePatch(
           live,

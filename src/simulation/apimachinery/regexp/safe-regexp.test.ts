@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { LimitError } from '../limit-error.ts';
 import { compileBacktracking } from './backtracking.ts';
@@ -31,10 +31,10 @@ describe('matches what the native RegExp matches', () => {
   const pieces = String.raw`a B . (a) (a|b) [ab] [^a] a* b+ a*? (ab)? (a|ab) ^ $ \b a{2} (b|c){1,2} (.+?) | (?=a) (?!b)
     (?<=ab) (?<!a) (.)\1 (?:a*)+b`.split(/\s+/);
 
-  it('on both engines, for random patterns', () => {
+  it('on both engines, for random patterns', async () => {
     const source = fc.array(fc.constantFrom(...pieces), { minLength: 1, maxLength: 5 }).map((all) => all.join(''));
     const text = fc.string({ unit: fc.constantFrom('a', 'b', 'c', 'A', ' '), maxLength: 10 });
-    fc.assert(
+    await fc.assert(
       fc.property(source, text, fc.boolean(), (source, text, ignoresCase) => {
         const expected = nativeMatches(source, ignoresCase ? 'i' : '', text);
         const backtracking = new SafeRegExp(source, compileBacktracking(parseRegExp(source), ignoresCase));

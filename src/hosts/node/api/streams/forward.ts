@@ -1,5 +1,5 @@
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
-import { Duplex, PassThrough } from 'node:stream';
+import { type Duplex, duplexPair } from 'node:stream';
 import { type ApiRequest, isStatusFailure } from '../../../../simulation/cluster/api.ts';
 import type { ServerHost } from '../../server-host.ts';
 import { typeOfPage } from '../reply.ts';
@@ -41,7 +41,7 @@ export class Forwards {
     } = target;
     if (packet.outcome !== 'open')
       return `error forwarding port ${port} to pod ${name}: failed to connect to localhost:${port} inside namespace: dial tcp4 127.0.0.1:${port}: connect: ${packet.outcome === 'refused' ? 'connection refused' : 'no route to host'}`;
-    const [near, far] = pipes();
+    const [near, far] = duplexPair();
     if (!packet.speaksHttp) far.resume();
     else {
       this.targets.set(far, target);
@@ -82,11 +82,4 @@ export class Forwards {
       );
     });
   }
-}
-
-/** Creates a pair of connected duplex streams. */
-function pipes(): [Duplex, Duplex] {
-  const [there, back] = [new PassThrough(), new PassThrough()];
-  const end = (readable: PassThrough, writable: PassThrough): Duplex => Duplex.from({ readable, writable });
-  return [end(back, there), end(there, back)];
 }

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { SortedKeys } from './sorted-keys.ts';
 
@@ -9,9 +9,9 @@ const read = (keys: SortedKeys, from = '', to?: string) => {
 };
 
 describe('SortedKeys', () => {
-  it('behaves as a sorted set, across many chunks', () => {
+  it('behaves as a sorted set, across many chunks', async () => {
     const aChange = fc.record({ add: fc.boolean(), key: fc.nat(3_000).map((n) => String(n)) });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(aChange, { minLength: 1_500, maxLength: 4_000 }), (changes) => {
         const keys = new SortedKeys();
         const model = new Set<string>();

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { EtcdEvent, KeyValue, Operation } from '../../../contracts/etcd.ts';
 import { MvccStore } from './store.ts';
@@ -48,8 +48,8 @@ const anOperation: fc.Arbitrary<Operation> = fc.oneof(
 );
 
 describe('MvccStore', () => {
-  it('reads the same as a naive store at every revision and range', () => {
-    fc.assert(
+  it('reads the same as a naive store at every revision and range', async () => {
+    await fc.assert(
       fc.property(
         fc.array(fc.array(anOperation, { maxLength: 4 }), { maxLength: 30 }),
         aKey,
@@ -72,8 +72,8 @@ describe('MvccStore', () => {
     );
   });
 
-  it('folds its events into every state', () => {
-    fc.assert(
+  it('folds its events into every state', async () => {
+    await fc.assert(
       fc.property(fc.array(fc.array(anOperation, { maxLength: 3 }), { maxLength: 30 }), (transactions) => {
         const store = new MvccStore();
         const told: EtcdEvent[] = [];
@@ -142,8 +142,8 @@ describe('MvccStore', () => {
     expect(store.range({ key: 'a/', rangeEnd: '\0', countOnly: true })).toMatchObject({ count: 4, kvs: [] });
   });
 
-  it('forgets at a compaction only what nobody may read any more', () => {
-    fc.assert(
+  it('forgets at a compaction only what nobody may read any more', async () => {
+    await fc.assert(
       fc.property(
         fc.array(fc.array(anOperation, { maxLength: 4 }), { minLength: 2, maxLength: 30 }),
         fc.array(fc.nat(30), { maxLength: 3 }),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { WatchResponse } from '../../../contracts/etcd.ts';
 import { MvccStore } from './store.ts';
@@ -81,8 +81,8 @@ describe('WatcherGroup', () => {
   const anEnd = fc.constantFrom('a', 'b', 'c', 'd', 'e', 'f');
   const aWatcher = fc.record({ from: anEnd, to: fc.option(anEnd, { nil: undefined }) });
 
-  it('finds exactly the watchers whose range holds the key', () => {
-    fc.assert(
+  it('finds exactly the watchers whose range holds the key', async () => {
+    await fc.assert(
       fc.property(fc.array(aWatcher, { maxLength: 12 }), anEnd, fc.nat(11), (watchers, key, gone) => {
         const group = new WatcherGroup<Watcher>();
         watchers.forEach((watcher) => group.add(watcher));

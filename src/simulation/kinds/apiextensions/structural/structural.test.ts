@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { errorText } from '../../../apimachinery/field.ts';
 import { addDefaults } from './default.ts';
@@ -354,8 +354,8 @@ describe('any schema and any value', () => {
   const root = anySchema.map((property): JsonSchema => ({ type: 'object', properties: { spec: property } }));
   const anything = fc.record({ spec: fc.jsonValue({ maxDepth: 4 }) });
 
-  it('pruning and defaulting are done once, and after them nothing is unknown', () => {
-    fc.assert(
+  it('pruning and defaulting are done once, and after them nothing is unknown', async () => {
+    await fc.assert(
       fc.property(root, anything, (one, value) => {
         const pruned = prune(value, one);
         expect(prune(pruned.object, one)).toEqual({ object: pruned.object, unknown: [] });
