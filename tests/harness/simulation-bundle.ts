@@ -61,10 +61,10 @@ let built: Promise<string> | undefined;
 export const simulationBundle: Plugin = {
   name: 'kubeglass:simulation-bundle',
   enforce: 'pre',
-  configureVitest: ({ experimental_defineCacheKeyGenerator }) =>
+  configureVitest: ({ defineCacheKeyGenerator }) =>
     // The bundle's folder changes with any of its files, so these modules can't be cached by their own content.
     // Nor can a glob, which Vitest itself notices only if it has no type argument.
-    experimental_defineCacheKeyGenerator(({ id, sourceCode }) =>
+    defineCacheKeyGenerator(({ id, sourceCode }) =>
       bundleOf(id) || sourceCode.includes('import.meta.glob<') ? false : undefined,
     ),
   async load(id) {
