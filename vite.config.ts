@@ -223,8 +223,8 @@ export default defineConfig({
     rolldownOptions: {
       treeshake,
       input: ['index.html', 'notes.html', 'manual.html'],
-      // The nested builds take most of the time by design.
-      checks: { pluginTimings: false },
+      // The nested builds take most of the time by design, and React Flow has a directive only for React's compiler.
+      checks: { pluginTimings: false, moduleLevelDirective: false },
       output: { codeSplitting: { groups: initialChunks } },
     },
     modulePreload: { polyfill: false },

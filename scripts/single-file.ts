@@ -55,7 +55,12 @@ async function bundle({ plugins, treeshake }: Options): Promise<{ script: string
       reportCompressedSize: false,
       chunkSizeWarningLimit: Infinity,
       assetsInlineLimit: Infinity,
-      rolldownOptions: { input: join(root, 'src/single-file.ts'), treeshake, output, checks: { pluginTimings: false } },
+      rolldownOptions: {
+        input: join(root, 'src/single-file.ts'),
+        treeshake,
+        output,
+        checks: { pluginTimings: false, moduleLevelDirective: false },
+      },
     },
   });
   const files = ([built].flat()[0] as Rolldown.RolldownOutput).output;
