@@ -15,7 +15,6 @@ first-visit:
     en:
       "Select **Apply** to send it to the cluster.": We send it to the cluster.
       "Drag node-2 down to cut its power, or use the button below.": Now we cut the power to node-2, which runs one of the pods.
-      "You're about to power": We're about to power
       "Watch the new pod on {{host}}.": "{{node}} starts up and joins the cluster again, with no pods."
       "Drag the timeline to look back at any moment, or break something else. On a phone, tap the clock to see the timeline.": ""
     ko:
