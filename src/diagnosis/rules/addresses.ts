@@ -177,12 +177,10 @@ function wrongPort(
   const servers = selectedBy(cluster, service!).flatMap((one) => serversOf(cluster, one));
   const index = ports.findIndex(({ targetPort, nodePort }) => targetPort === port || nodePort === port);
   const isMapped = ports.some((one) => one.port === port && one.targetPort !== port);
-  if (
-    isHeadless
-      ? !isMapped || servers.length === 0 || servers.some((one) => mayListen(one, port))
-      : ports.some((one) => one.port === port)
-  )
-    return undefined;
+  const isListed = ports.some((one) => one.port === port);
+  // A headless Service's name leads straight to the pods, so only their ports count.
+  const mayAnswer = servers.length === 0 || servers.some((one) => mayListen(one, port));
+  if (isHeadless ? mayAnswer || (isListed && !isMapped) : isListed) return undefined;
   const inPort = (field: string) => at(service!, `spec.ports.${Math.max(0, index)}.${field}`);
   const meant = ports[Math.max(0, index)];
   const right = isHeadless ? servers.flatMap(openPortsOf)[0].port : meant.port;
@@ -196,11 +194,11 @@ function wrongPort(
     : replace(side, written ?? side.value!, written?.replace(/\d+$/, String(right)) ?? `${side.value}:${right}`);
   return {
     rule: 'addressPort',
-    variant: isHeadless ? 'headless' : index < 0 ? undefined : meant.nodePort === port ? 'nodePort' : 'target',
-    values: { port, ports: isHeadless ? right : listText(ports.map((one) => one.port)) },
+    variant: isMapped ? 'headless' : index < 0 ? undefined : meant.nodePort === port ? 'nodePort' : 'target',
+    values: { port, ports: isMapped ? right : listText(ports.map((one) => one.port)) },
     sides: [
       portSide ?? { ...side, value: written ?? side.value },
-      isHeadless ? at(service!, 'spec.clusterIP') : inPort('port'),
+      isMapped ? at(service!, 'spec.clusterIP') : inPort('port'),
     ],
     fixes: present(
       source && own,

@@ -21,12 +21,13 @@ const DATA_DIRECTORIES = [
 const dataDirectoryOf = ({ container }: Program): string | undefined =>
   DATA_DIRECTORIES.find(([image]) => image.test(container.image ?? ''))?.[1];
 
-/** A volume that just misses a database's directory. */
+/** A volume that just misses a database's directory, or has the one that PostgreSQL used before version 18. */
 export function* dataMounts(cluster: Cluster): Generator<Mistake> {
   for (const program of programsIn(cluster)) {
     const name = dataDirectoryOf(program);
     const all = name ? mountsOf(cluster, program) : [];
-    const near = all.find(({ mountPath }) => editDistance(mountPath, name!) <= 3);
+    const isFormer = (path: string): boolean => name === '/var/lib/postgresql' && path === `${name}/data`;
+    const near = all.find(({ mountPath }) => editDistance(mountPath, name!) <= 3 || isFormer(mountPath));
     if (
       !near ||
       all.some(({ mountPath }) => mountPath === name) ||

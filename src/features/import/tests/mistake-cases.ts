@@ -224,6 +224,11 @@ export const MISTAKE_CASES: readonly (readonly [expected: string, ...documents: 
   ],
   [
     'dataDirectory.missed? untested',
+    deployment(mount('/var/lib/postgresql/data') + env('POSTGRES_PASSWORD', 'a'), DISK, 'postgres:18'),
+    claim(''),
+  ],
+  [
+    'dataDirectory.missed? untested',
     deployment(mount('/var/lib/postgres/data') + env('POSTGRES_PASSWORD', 'a'), DISK, 'postgres:16'),
     claim(''),
   ],
@@ -338,6 +343,11 @@ export const MISTAKE_CASES: readonly (readonly [expected: string, ...documents: 
   ['localhost?', calling('postgres://a:b@localhost:5432/c', 'DATABASE_URL')],
   ['host.workload?', calling('http://api'), named('api', app())],
   ['localhost.service? untested', calling('http://localhost'), api],
+  [
+    'addressPort? requests works',
+    calling('http://api:8081'),
+    named('api', joined(app(), service('port: 8080', 'clusterIP: None, selector: {app: web}'))),
+  ],
   ['addressPort.target? requests works works', calling('http://api:8080/v1'), api],
   ['browser.service?', calling('http://api', 'NEXT_PUBLIC_API_URL'), api],
   ['policy.ingress? requests works', calling('http://api'), api, policy('')],
