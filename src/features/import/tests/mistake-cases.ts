@@ -224,7 +224,7 @@ export const MISTAKE_CASES: readonly (readonly [expected: string, ...documents: 
   ],
   [
     'dataDirectory.missed? untested',
-    deployment(mount('/var/lib/postgresql/data') + env('POSTGRES_PASSWORD', 'a'), DISK, 'postgres:18'),
+    deployment(mount('/var/lib/postgresql/data\n    subPath: a') + env('POSTGRES_PASSWORD', 'a'), DISK, 'postgres:18'),
     claim(''),
   ],
   [
