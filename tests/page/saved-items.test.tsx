@@ -317,7 +317,7 @@ describe('two copies of an exam', () => {
 
 test("with storage blocked, the page doesn't say that work is saved", async () => {
   onTestFinished(() => unsavedWork.setState({}, true));
-  await openApp({ before: fillStorage });
+  const app = await openApp({ before: fillStorage });
   const warns = async (text: string): Promise<void> => {
     await shows(text, await screen.findByRole('dialog'));
     expect(document.body).not.toHaveTextContent('is saved');
@@ -325,6 +325,8 @@ test("with storage blocked, the page doesn't say that work is saved", async () =
   act(() => navigate({ dialog: 'sessions' }));
   await warns('can’t save your work');
   act(() => navigate({ dialog: null }));
+  // Closing a dialog goes back in the history, which would undo a link that is opened in the same moment.
+  await app.wait(100);
   location.hash = lessonLink({ source, translation: '' }, '#homework=');
   await warns("can't be saved");
   location.hash = '#exam=cka';
