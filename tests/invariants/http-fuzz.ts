@@ -65,8 +65,9 @@ export async function fuzz(count: number, seed: number): Promise<Fuzzed> {
   return { crashes, statuses, failures, alive, stateHash: after, replayedHash: run.cluster.hash().state };
 }
 
-/** Client errors for which a real v1.32 API server also returns 500. */
-const realFailure = /"message":"(failed to create typed patch object |resourceVersion: Invalid value: )/;
+/** Client errors for which a real v1.32 API server also returns 500, in a JSON or a YAML response. */
+const realFailure =
+  /("message":"|\nmessage: (\|-\s+|["'])?)(failed to create typed patch object |resourceVersion: Invalid value: )/;
 const LONGEST_MS = 10_000;
 
 /** Writes the raw request and reads until the response headers are complete. Streaming responses are disconnected. */
