@@ -106,6 +106,14 @@ test.each([
   expect(measurementsOf({ name: '', steps: [{ run: 'curl shop' }] }, runs)).toMatchObject([{ kind }, { kind }]);
 });
 
+test("a wrong output isn't blamed on requests that failed earlier", () => {
+  const steps = [{ expect: { users: 'default/shop' } }, { run: 'nginx -v' }];
+  const run = { steps: [{}, { output: 'nginx/1.29' }], requests: [{ failed: 3 }], failure: { at: 1 } };
+  expect(measurementsOf({ name: '', steps } as never, [run as never])).toEqual([
+    { kind: 'output', line: 'nginx/1.29' },
+  ]);
+});
+
 test("a solved goal's test ends where it had failed, before it breaks something else", () => {
   const steps = [{ run: 'curl shop' }, 'kubectl cordon node-1'];
   const passed = { fromUs: 0, endUs: 9, steps: [{ endUs: 5 }, { endUs: 9 }], commands: [{ atUs: 0 }, { atUs: 5 }] };

@@ -153,7 +153,7 @@ export const networkView = {
     sends: '{{who}} sends the request.',
     usersSend: 'A user outside the cluster sends the request.',
     clientSends: 'A client inside the cluster sends the request to the ClusterIP.',
-    youTunnel: 'You send the request through the terminal’s tunnel into the cluster.',
+    youTunnel: 'A ClusterIP can’t be reached from outside, so your request takes the terminal’s tunnel.',
     youSend: 'You send the request from outside the cluster.',
     balancer: 'The load balancer picks {{node}}.',
     notBalanced: 'The load balancer doesn’t forward it to any node.',

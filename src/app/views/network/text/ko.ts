@@ -154,7 +154,7 @@ export const networkView: Translation<typeof english> = {
     sends: '{{who}}이(가) 요청을 보냅니다.',
     usersSend: '클러스터 외부의 사용자가 요청을 보냅니다.',
     clientSends: '클러스터 내부의 클라이언트가 ClusterIP로 요청을 보냅니다.',
-    youTunnel: '터미널의 터널을 통해 클러스터 안으로 요청을 보냅니다.',
+    youTunnel: 'ClusterIP는 외부에서 접근할 수 없으므로, 요청이 터미널의 터널을 거칩니다.',
     youSend: '클러스터 외부의 터미널에서 요청을 보냅니다.',
     balancer: '로드 밸런서가 {{node}}을(를) 고릅니다.',
     notBalanced: '로드 밸런서가 어느 노드에도 전달하지 않습니다.',

@@ -24,11 +24,11 @@ const countsRequests = (step: TestStep): boolean => JSON.stringify(step).include
  */
 function decidingStep({ steps }: TaskTest, runs: readonly TestResult[]): number {
   const counting = steps.findIndex(countsRequests);
-  if (
-    counting >= 0 &&
-    runs.some((run) => run.failure && run.steps[counting] && run.requests.some(({ failed }) => failed > 0))
-  )
-    return counting;
+  // A command's wrong output has nothing to do with the requests that failed before it.
+  const isOutput = (step: TestStep | undefined): boolean => typeof step === 'object' && 'run' in step;
+  const lostRequests = (run: TestResult): boolean =>
+    !!run.failure && !isOutput(steps[run.failure.at]) && run.requests.some(({ failed }) => failed > 0);
+  if (counting >= 0 && runs.some((run) => run.steps[counting] && lostRequests(run))) return counting;
   const failed = runs.flatMap(({ failure }) => failure?.at ?? []);
   if (failed.length > 0) return Math.min(...failed);
   return steps.findLastIndex(

@@ -117,7 +117,7 @@ export const recall = {
     stopped: "But it's stopped.",
     powerless: 'But {{node}} has no power.',
   },
-  also: 'Also true: {{step}}. Who else acts?',
+  also: 'That happens too, now or soon: {{step}}. Who else acts?',
   remarks: {
     taint: '**Node controller** taints {{node}} with `{{effect}}`',
     unready: '**Node controller** marks its pod as not Ready',

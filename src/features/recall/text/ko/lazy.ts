@@ -119,7 +119,7 @@ export const recall: Translation<typeof english> = {
     stopped: '하지만 지금은 중지되어 있습니다.',
     powerless: '하지만 {{node}}의 전원이 꺼져 있습니다.',
   },
-  also: '이것도 맞습니다: {{step}}. 또 누가 동작할까요?',
+  also: '지금 또는 곧 일어나는 일입니다: {{step}}. 또 누가 동작할까요?',
   remarks: {
     taint: '**노드 컨트롤러**가 {{node}}에 `{{effect}}` 테인트 추가',
     unready: '**노드 컨트롤러**가 그 노드의 파드를 Ready가 아닌 것으로 표시',
