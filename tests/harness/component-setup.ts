@@ -42,3 +42,8 @@ afterEach(() => {
   localStorage.clear();
   sessionStorage.clear();
 });
+
+// jsdom schedules its frames with the global `setTimeout`. Once a test has discarded that as a fake timer, no frame comes.
+const [setRealTimeout, clearRealTimeout] = [setTimeout, clearTimeout];
+globalThis.requestAnimationFrame = (callback) => Number(setRealTimeout(() => callback(performance.now()), 16));
+globalThis.cancelAnimationFrame = (id) => clearRealTimeout(id);
