@@ -1,6 +1,7 @@
 import { useEffect, useState } from 'react';
 import { replaceAddress } from '../../../../app/shell/history/address.ts';
 import { leaveGuard, type LeaveGuard } from '../../../../app/shell/history/browser-history.ts';
+import { openAddress } from '../../../../app/shell/links/open-address.ts';
 import { store } from '../../../../app/state/index.ts';
 import { askedBy } from '../../../../app/state/session/link-request.ts';
 import { showLesson } from '../open/activity.ts';
@@ -29,7 +30,7 @@ export function useLeaveGuard(run: AttemptController) {
       if (shownRun.getState() !== run || askedBy(hash).opens === '') return;
       event.stopImmediatePropagation();
       replaceAddress(pathname + search);
-      request(() => void (location.hash = hash));
+      request(() => void openAddress('hashchange', hash));
     };
     const { activity } = store();
     const stop = activity.state.subscribe(({ lesson }) => {
