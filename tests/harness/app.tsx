@@ -156,6 +156,8 @@ export class App {
 
   /** Loads the page and waits until its cluster is shown. A reload keeps the `state` of the history's entry. */
   async load(hash: string, state: unknown = null): Promise<void> {
+    // A history step of the page that was closed takes two tasks, and must not land in the new one.
+    for (let task = 0; task < 2; task++) await nextTask();
     history.replaceState(state, '', `/${hash}`);
     resetModuleStores();
     document.body.innerHTML = '<div id="root"></div>';

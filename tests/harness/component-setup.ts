@@ -45,5 +45,8 @@ afterEach(() => {
 
 // jsdom schedules its frames with the global `setTimeout`. Once a test has discarded that as a fake timer, no frame comes.
 const [setRealTimeout, clearRealTimeout] = [setTimeout, clearTimeout];
-globalThis.requestAnimationFrame = (callback) => Number(setRealTimeout(() => callback(performance.now()), 16));
+const { document: ownDocument } = globalThis;
+globalThis.requestAnimationFrame = (callback) =>
+  // As in a browser, a frame doesn't outlive its document.
+  Number(setRealTimeout(() => globalThis.document === ownDocument && callback(performance.now()), 16));
 globalThis.cancelAnimationFrame = (id) => clearRealTimeout(id);

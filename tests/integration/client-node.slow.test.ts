@@ -132,6 +132,8 @@ describe('the official JavaScript client', () => {
     const stream = new PassThrough();
     let text = '';
     stream.on('data', (data: Buffer) => (text += data.toString()));
+    // The client reports its own abort as an error of the stream that it pipes from.
+    stream.on('pipe', (source) => source.on('error', ({ name }) => expect(name).toBe('AbortError')));
     const request = await new Log(config).log(namespace, 'log', 'c', stream, { follow: true });
     await expect.poll(() => text.split('\n').length).toBeGreaterThan(4);
     expect(text).toMatch(/^line 1\nline 2\n/);

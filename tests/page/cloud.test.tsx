@@ -18,6 +18,8 @@ test('with the cloud quota used up, the page explains why a pod is Pending, and 
   await app.advanceBy(40_000);
   await shows('scale-up failed', await card('cluster-autoscaler'));
   await shows('New VM refused', await card('VM quota'));
+  // The footer is arranged anew when the diagnosis arrives.
+  await shows('A recent scale-up failed');
   const skip = await findOffer('Skip the wait');
   await waitFor(() =>
     expect(skip).toHaveAccessibleDescription(/The cloud request for big-.* will be retried in 4 min/),

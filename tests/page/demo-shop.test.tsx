@@ -106,7 +106,7 @@ test('the status follows a node that comes back, and no skip is offered that wou
   await shows("node-2 isn't up yet.");
   expect(await offers()).not.toContain(SKIP);
   await app.advanceTo(150_000);
-  await shows(/evicted, so it stayed where it was/);
+  await shows(/The node kept .*evicted/);
   expect(await findEarlier('You powered off node-2')).toHaveAccessibleDescription(/^\d+ requests failed\.$/);
 });
 

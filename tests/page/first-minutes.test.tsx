@@ -19,7 +19,7 @@ test('the cluster stays in view while a node comes back', async () => {
   await app.command({ type: 'speed', speed: 5 });
   await app.command({ type: 'play' });
   await app.wait(8_000);
-  await captionShows("One pod wasn't evicted");
+  await captionShows("The node kept one pod, which wasn't evicted");
   expect(store().view.getState().name).toBe('cluster');
 });
 
