@@ -131,7 +131,6 @@ test('the lecture is given with a clicker alone, in text that the back row can r
     if (await shown.getByRole('group', { name: 'Question' }).isVisible()) {
       seen.questions++;
       expect(await shown.getByRole('img', { name: 'Correct', exact: true }).count()).toBe(0);
-      if (steps[place - 1]!.id === 'join') await click(page, 'PageDown');
       if (!steps[place - 1]!.predict) {
         await click(page, 'PageDown');
         await shown.getByRole('img', { name: 'Correct', exact: true }).waitFor();
