@@ -62,8 +62,8 @@ test("an application's diagram follows the pointer and the selection, and is sav
   const svg = readFileSync(await file.path(), 'utf8');
   const words = [...CHAIN, 'Capacity', 'per second', 'more workload'];
   expect(words.filter((word) => svg.includes(word))).toEqual(CHAIN);
-  // The drawing starts at (4, 6), and has a margin of 16 pixels.
-  expect(svg).toContain('viewBox="-12 -10 ');
+  // The drawing starts at (4, 5), and has a margin of 16 pixels.
+  expect(svg).toContain('viewBox="-12 -11 ');
   await diagram.locator('.fitted__more').waitFor();
   expect(complaints).toEqual([]);
 });
