@@ -1,5 +1,6 @@
 import { timeToUs } from '../../../apimachinery/time.ts';
 import { isPodReady, podCondition, type PodObject } from '../pod-state.ts';
+import { fixedSort } from './fixed-sort.ts';
 
 /** Why one pod is deleted before another. */
 type DeletionReason =
@@ -55,8 +56,9 @@ export function podsToDelete(
   if (count >= pods.length) return pods.map((pod) => ({ pod, reason: 'all' }));
   const perNode = new Map<string, number>();
   for (const pod of related) perNode.set(pod.spec?.nodeName ?? '', (perNode.get(pod.spec?.nodeName ?? '') ?? 0) + 1);
-  const ranked = pods.map((pod) => rank(pod, perNode.get(pod.spec?.nodeName ?? '') ?? 0, nowUs));
-  ranked.sort(compare);
+  const ranks = pods.map((pod) => rank(pod, perNode.get(pod.spec?.nodeName ?? '') ?? 0, nowUs));
+  // As in Kubernetes, the order isn't transitive: some pairs are compared by UID, and others by name.
+  const ranked = fixedSort(ranks, compare);
   const last = ranked[ranked.length - 1];
   return ranked.slice(0, count).map((one) => ({ pod: one.pod, reason: difference(one, last) }));
 }
