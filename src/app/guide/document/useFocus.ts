@@ -36,6 +36,10 @@ export function useFocus(ref: RefObject<HTMLElement | null>, stepId: string, lea
     target.toggleAttribute('data-fallback', target.matches('.guide__body'));
     if (isNew && isFirst) return completeFocusRequest(target);
     const follows = root.contains(active) ? !active.matches('.guide__back') : active.closest('#stage, .xterm');
-    if (isLost || follows) target.focus({ preventScroll: true });
+    if (!isLost && !follows) return;
+    const focus = (): void => target.focus({ preventScroll: true });
+    focus();
+    // A new slider's thumb is hidden until it has rendered a second time, which follows at once.
+    if (document.activeElement !== target) queueMicrotask(focus);
   });
 }
