@@ -11,8 +11,6 @@ afterAll(() => site.close());
 test('nothing jumps while pods are created, replaced and deleted, or when their node fails', async () => {
   const { page, complaints } = await site.open({ size: desktop });
   await isReady(page);
-  // The guide's text follows its headline, so it moves whenever that changes. Hidden text isn't measured.
-  await page.locator('.guide').evaluate((guide) => void (guide.style.visibility = 'hidden'));
   await command(page, { type: 'speed', speed: 10 });
   await command(page, { type: 'kubectl', line: 'create deployment web --image=nginx:1.14.2 --replicas=6' });
   await command(page, { type: 'kubectl', line: 'rollout status deployment/web' });

@@ -51,9 +51,7 @@ export function survey(): Survey {
       for (const axis of axes) {
         const [start, end, overflow] = axis.side;
         if (style[overflow] === 'visible' || style.display === 'contents') continue;
-        axis.scrolls ||=
-          /auto|scroll/.test(style[overflow]) ||
-          outer.matches('.explore .react-flow, .stage__graph:has(.view-buttons) .react-flow');
+        axis.scrolls ||= /auto|scroll/.test(style[overflow]) || outer.matches('.explore .react-flow');
         [axis.from, axis.to] = [Math.max(axis.from, bounds[start]), Math.min(axis.to, bounds[end])];
       }
       if (style.position === 'fixed') break;
