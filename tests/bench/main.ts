@@ -13,7 +13,7 @@ import { fork } from './replay.ts';
 import { running } from './running.ts';
 import { scheduler } from './scheduler.ts';
 import { scrub } from './scrub.ts';
-import { type Figure, print } from './table.ts';
+import { type Figure, printTable } from './table.ts';
 import '../../src/simulation/cluster/preload.ts';
 
 type Benchmarks = Record<string, () => Figure | Figure[] | Promise<Figure[]>>;
@@ -101,6 +101,8 @@ const { names, json, minutes } = asked();
 const figures: Figure[] = [];
 for (const name of names) {
   if (!json) console.error(`measuring ${name} …`);
-  figures.push(...[await benches[name]()].flat());
+  const measured = [await benches[name]()].flat();
+  figures.push(...measured);
+  if (!json) printTable(measured);
 }
-print(figures, json);
+if (json) console.log(JSON.stringify(figures, null, 2));

@@ -7,9 +7,8 @@ export interface Figure {
   readonly target: string;
 }
 
-/** Prints figures as a table, or as JSON. */
-export function print(figures: readonly Figure[], json: boolean): void {
-  if (json) return console.log(JSON.stringify(figures, null, 2));
+/** Prints one row for each figure, with aligned columns. */
+export function printTable(figures: readonly Figure[]): void {
   const rows = figures.map(({ name, value, unit, target }) => [name, `${format(value)} ${unit}`.trim(), target]);
   const widths = [0, 1, 2].map((column) => Math.max(...rows.map((row) => row[column].length)));
   for (const row of rows)
