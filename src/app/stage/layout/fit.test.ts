@@ -74,6 +74,16 @@ test.each([266, 310, 430])('on a phone with %d px, three nodes are rows, and a f
   expect([rightOf(header) < pods.x, rightOf(pods) < footer!.x, footer!.height >= 34]).toEqual([true, true, true]);
 });
 
+test('on a phone held sideways, an open control plane leaves room for a failed node, two Services and the users', () => {
+  const { size } = viewportOf({ width: 506, height: 260 }, undefined);
+  const [used, called] = ['services/default/shop', 'services/default/cart'];
+  const layout = layoutStage({ ...shop(size, 3), services: [used, called], used: [used], failed: ['node-2'] });
+  expect(layout.height).toBeLessThanOrEqual(size.height);
+  const row = [layout.services.get(called)!, layout.services.get(used)!, layout.users!];
+  expect(row.map(({ y }) => y)).toEqual(row.map(() => row[0]!.y));
+  expect([rightOf(row[0]!) < row[1]!.x, rightOf(row[1]!) < row[2]!.x]).toEqual([true, true]);
+});
+
 test.each([717, 574])('a projector with a stage of %d px has its nodes side by side', (width) => {
   const { size, isProjected } = viewportOf({ width, height: 676 }, 16);
   const { hasRows, folded } = layoutStage({ ...shop(size, 3), isProjected, fold: 'aside' });

@@ -75,15 +75,7 @@ function layoutRows(input: TrafficInput, width: number, top: number, compact: bo
   };
   const hasUsers = input.users || input.expectsUsers;
   const { cloudSpace: space = NO_CLOUD } = input;
-  if (
-    compact &&
-    hasUsers &&
-    !input.hasCloud &&
-    input.services.length <= 1 &&
-    input.outside.length === 0 &&
-    !input.entries?.length
-  )
-    return singleRow(input, nextRow(serviceHeight), gap);
+  if (compact && hasUsers && fitsSingleRow(input, width)) return singleRow(input, nextRow(serviceHeight), gap);
   const perRow = Math.max(1, Math.floor((width - (compact ? 0 : space.side)) / (compact ? 120 : 145)));
   const needed = new Set([...(input.urgent ?? []), ...(input.used ?? [])]).size;
   const cells = Math.min(
@@ -185,12 +177,23 @@ function byImportance({ services, urgent = [], used = [] }: TrafficInput, shown:
     : [...new Set([...services.filter((key) => hasCard(key) || kept.includes(key)), ...ordered])];
 }
 
-/** On a phone, one Service and its users share a row. */
-function singleRow({ services, users }: TrafficInput, row: Rect, gap: number): Rows {
-  const [service, rest] = splitColumns(row, [2, 3], gap);
+/** The narrowest row with room for two Services and the users. */
+const TWO_SERVICES_ROW = 440;
+
+/** One Service fits beside its users. If height is short, so does a second one that they don't call. */
+function fitsSingleRow(input: TrafficInput, width: number): boolean {
+  const { services, used = [], outside, entries, hasCloud, hasFewServices } = input;
+  if (hasCloud || outside.length > 0 || entries?.length) return false;
+  return services.length <= (hasFewServices && used.length <= 1 && width >= TWO_SERVICES_ROW ? 2 : 1);
+}
+
+/** On a phone, the Services and the users share a row. The Service that they call is next to them. */
+function singleRow({ services, users, used = [] }: TrafficInput, row: Rect, gap: number): Rows {
+  const columns = splitColumns(row, services.length > 1 ? [2, 2, 3] : [2, 3], gap);
+  const ordered = services.toSorted((a, b) => Number(used.includes(a)) - Number(used.includes(b)));
   return {
-    services: new Map(services.map((key) => [key, service!])),
-    ...(users && { users: rest! }),
+    services: new Map(ordered.map((key, index) => [key, columns[index]!])),
+    ...(users && { users: columns.at(-1)! }),
     entries: new Map(),
     outside: new Map(),
     bottom: bottomOf(row),
