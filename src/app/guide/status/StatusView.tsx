@@ -9,6 +9,7 @@ import { focusTracking, useFocus } from '../document/useFocus.ts';
 import { Steps } from './steps/Steps.tsx';
 import type { StatusDocument } from './model.ts';
 import { StatusFooter } from './StatusFooter.tsx';
+import { useGlide } from './useGlide.ts';
 import '../document/guide.css';
 import './status.css';
 
@@ -20,9 +21,11 @@ export function StatusView({ document }: { readonly document: StatusDocument }) 
   // The glossary loads only for those who point at the text, to keep it out of the first download.
   const [isHovered, setHovered] = useState(false);
   const hasTerms = isHovered && !(body && 'steps' in body && !body.isGrowing);
+  const bodyKey = body && ('steps' in body ? body.action : id);
   useFocus(root, id, false);
   useHeadline(root, id);
   useBodyBounds(main);
+  useGlide(main, [bodyKey, cause.text, cause.command, headline, ...sentences].join());
   return (
     <section ref={root} className="guide__document status" aria-label={label} {...focusTracking}>
       <div ref={main} className="guide__body" tabIndex={0} onPointerEnter={() => setHovered(true)}>
@@ -47,7 +50,7 @@ export function StatusView({ document }: { readonly document: StatusDocument }) 
             </p>
           )}
         </div>
-        {body && <Body key={'steps' in body ? body.action : id} body={body} />}
+        {body && <Body key={bodyKey} body={body} />}
       </div>
       <StatusFooter footer={footer} />
     </section>
@@ -56,12 +59,14 @@ export function StatusView({ document }: { readonly document: StatusDocument }) 
 
 function Body({ body }: { readonly body: NonNullable<StatusDocument['body']> }) {
   return (
-    <div className="status__body" tabIndex={'steps' in body ? undefined : 0}>
-      {'steps' in body ? (
-        <Steps {...body} />
-      ) : (
-        body.notice.map((block, index) => block.kind !== 'question' && <BlockView key={index} block={block} />)
-      )}
+    <div className="status__place">
+      <div className="status__body" tabIndex={'steps' in body ? undefined : 0}>
+        {'steps' in body ? (
+          <Steps {...body} />
+        ) : (
+          body.notice.map((block, index) => block.kind !== 'question' && <BlockView key={index} block={block} />)
+        )}
+      </div>
     </div>
   );
 }
