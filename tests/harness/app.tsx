@@ -54,7 +54,8 @@ class Frames {
   async stop(): Promise<void> {
     this.isStopped = true;
     await this.current?.catch(() => {});
-    await nextTask();
+    // A download that is under way, such as the next lesson's, must end while the page still has its browser.
+    await finishImports();
   }
 }
 
@@ -66,6 +67,10 @@ async function runFrame(advanceTimers: () => unknown): Promise<void> {
     runWorkers();
     runAnimationFrame();
   });
+  await finishImports();
+}
+
+async function finishImports(): Promise<void> {
   await act(async () => {
     await vi.dynamicImportSettled();
     // Lets message channels and IndexedDB deliver.
