@@ -65,12 +65,16 @@ const INTRODUCED = [
   'kubectl',
 ];
 
-/** The place of each component that is drawn, by its name. */
-async function placesOn(page: Page): Promise<Record<string, { height: number } | null>> {
-  const places: Record<string, { height: number } | null> = {};
+/**
+ * The place of each component that is drawn, by its name. Whether and where a card is drawn is one read, because
+ * `boundingBox` would wait for a card that the slide has just taken away.
+ */
+async function placesOn(page: Page): Promise<Record<string, { height: number }>> {
+  const places: Record<string, { height: number }> = {};
   for (const name of [...INTRODUCED, 'kube-proxy']) {
-    const card = page.locator('#stage').getByLabel(name, { exact: true }).first();
-    if (await card.isVisible()) places[name] = await card.boundingBox();
+    const card = page.locator('#stage').getByLabel(name, { exact: true }).first().filter({ visible: true });
+    const [box] = await card.evaluateAll((found) => found.map((one) => one.getBoundingClientRect().toJSON()));
+    if (box) places[name] = box;
   }
   return places;
 }
@@ -95,9 +99,10 @@ test('the first slides add the components one by one, and nothing moves, also go
   expect(kubelet!.height).toBeGreaterThan(2 * usual['kubelet']!.height);
   const final = Object.entries({ ...usual, kubelet, containerd });
   for (let place = DRAWN.length - 1; place >= 1; place--) {
-    await expect.poll(() => namesOn(page)).toEqual(INTRODUCED.slice(0, DRAWN[place - 1]));
-    expect(Object.entries(await placesOn(page))).toEqual(final.slice(0, DRAWN[place - 1]));
-    expect(await page.locator('#stage .heartbeat:visible').count()).toBe(place >= 5 ? 3 : 0);
+    const message = `slide ${place}`;
+    await expect.poll(() => namesOn(page), { message }).toEqual(INTRODUCED.slice(0, DRAWN[place - 1]));
+    expect(Object.entries(await placesOn(page)), message).toEqual(final.slice(0, DRAWN[place - 1]));
+    expect(await page.locator('#stage .heartbeat:visible').count(), message).toBe(place >= 5 ? 3 : 0);
     if (place > 1) await slide(page, place).getByRole('button', { name: 'Back' }).click();
   }
   expect([await page.locator('.wire').count(), await page.locator('.pod').count(), complaints]).toEqual([0, 5, []]);
