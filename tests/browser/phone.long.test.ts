@@ -56,6 +56,23 @@ test.each(PHONES)('at %o, the opening shows its headline, its step and its actio
   expect(complaints).toEqual([]);
 });
 
+test('the sheet shows the current step, also while steps are added before the one that is awaited', async () => {
+  const { page } = await open(SMALL);
+  await button(page, 'Power off node-2').tap();
+  const list = page.getByRole('list', { name: 'What happened' });
+  const seen = await list.evaluate(async (row) => {
+    const pairs = new Set<string>();
+    while (row.hasAttribute('data-growing')) {
+      const current = [...row.children].findIndex((step) => step.hasAttribute('aria-current'));
+      if (current >= 0) pairs.add(`${current + 1} shows ${Math.round(row.scrollLeft / row.clientWidth) + 1}`);
+      await new Promise(requestAnimationFrame);
+    }
+    return [...pairs];
+  });
+  expect(seen).toContain('5 shows 5');
+  expect(seen.filter((pair) => !/^(\d) shows \1$/.test(pair))).toEqual([]);
+});
+
 test('selecting and pulling the sheet leave the picture in place, and a workload scales in the sheet', async () => {
   // Otherwise node-2 nods, to show that it can be dragged.
   const { page, complaints } = await open(SMALL, '', true);

@@ -1,4 +1,4 @@
-import { useEffect, useState, type ReactNode, type RefObject } from 'react';
+import { useLayoutEffect, useState, type ReactNode, type RefObject } from 'react';
 import { useTexts } from '../../../i18n/index.ts';
 import { selectStep } from '../../../kit/steps/select-step.ts';
 import { store } from '../../../state/index.ts';
@@ -20,17 +20,22 @@ export function useStepPager(
   const wanted = steps.findLastIndex(({ id }) => marked === undefined || id === marked);
   // A swipe shows another step without selecting it.
   const [shown, setShown] = useState(wanted);
-  useEffect(() => {
+  const isHandheld = useIsHandheld();
+  // Scroll snapping follows its step when another is added before it, so a new length needs a new position too.
+  useLayoutEffect(() => {
+    if (!isHandheld) return undefined;
     const row = list.current!;
+    const showWanted = (): void => void (row.scrollLeft = wanted * row.clientWidth);
     row.onscroll = () => setShown(Math.round(row.scrollLeft / row.clientWidth));
-    return watchSize(row, () => (row.scrollLeft = wanted * row.clientWidth));
-  }, [list, wanted]);
+    showWanted();
+    return watchSize(row, showWanted);
+  }, [isHandheld, list, wanted, steps.length]);
   const button = (name: 'toEarlier' | 'toLater', at: number, isOffered: boolean) => (
     <IconButton label={t(name)} disabled={!isOffered} onClick={() => selectStep(store(), action, steps[at]?.id, true)}>
       <Icon name={name === 'toLater' ? 'chevronRight' : 'chevronLeft'} />
     </IconButton>
   );
-  if (!useIsHandheld()) return {};
+  if (!isHandheld) return {};
   const isSelected = store().highlight.getState().selectedStep !== undefined;
   return {
     earlier: button('toEarlier', shown - 1, shown > 0),
