@@ -142,3 +142,30 @@ test('only users inside the cluster are drawn reaching a ClusterIP', async ({ on
     internalEntrances: ['services/default/private'],
   });
 });
+
+test('requests are drawn only on the way that they take, and no kind is shortened', async ({ onTestFinished }) => {
+  const small = await startCluster({ ...workers({ count: 2 }), ingress: true });
+  onTestFinished(small.close);
+  await small.kubectl('create deployment web --image=nginx');
+  await small.kubectl('expose deployment web --port=80 --type=LoadBalancer');
+  for (const name of ['used', 'idle'])
+    await small.kubectl(`create ingress ${name} --class=nginx --rule=${name}/*=web:80`);
+  await small.run({
+    type: 'traffic',
+    service: 'ingress-nginx/ingress-nginx-controller',
+    host: 'used',
+    requestsPerSecond: 5,
+  });
+  await small.wait(30);
+  const figure = appFigure(appFacts(snapshotOf(small.store))!, small.store.world, {});
+  const drawing = fitEverywhere(figure, { ...rooms.desktop, width: 676 });
+  const used = itemsOf(drawing, 'thing').find(({ name }) => name === 'Ingress used')!;
+  const y = used.y + used.height / 2;
+  const [leaves, enters, ...others] = itemsOf(drawing, 'line').filter(({ flows }) => flows);
+  expect([enters!.points.at(-1), leaves!.points[0], others]).toEqual([
+    { x: used.x, y },
+    { x: used.x + used.width, y },
+    [],
+  ]);
+  expect(textsOf(drawing)).toContain('LoadBalancer');
+});

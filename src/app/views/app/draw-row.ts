@@ -124,7 +124,7 @@ function drawServices(context: Context, planned: PlannedRow, y: number, labels: 
     boxes.set(service.key, box);
     const caption =
       service.type === 'ClusterIP' ? 'Service' : service.type === 'Headless' ? t('headless') : service.type;
-    if (hasCaption) sheet.text(caption, { x: box.x + 4, y: box.y - 16, maxWidth: box.width, ...NOTE });
+    if (hasCaption) sheet.text(caption, { x: box.x + 4, y: box.y - 16, maxWidth: names.x - box.x - 6, ...NOTE });
     drawService(context, service, box, labels.service(service.name));
   });
 }

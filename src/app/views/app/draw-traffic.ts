@@ -8,10 +8,14 @@ import { labelsFor, type Context, type Painter } from './context.ts';
 import type { Router, Users } from './model.ts';
 import { ROUTER_HEIGHT, ROW_GAP, type PlannedNamespace } from './plan.ts';
 
-/** Connects two things that requests pass. The line is red if the Service at its end can't answer. */
+/** Whether requests go straight to `key` from this router, or without one from the users. */
+const isBusy = (users: Users | undefined, key: string, router?: string): boolean =>
+  users?.paths.some((path) => path.includes(key) && path[path.indexOf(key) - 1] === router) === true;
+
+/** Connects two things that requests can pass. The line is red if the Service at its end can't answer. */
 function connect(
   { sheet, namespaces }: Context,
-  users: Users | undefined,
+  flows: boolean,
   from: Rect,
   to: Rect,
   key: string,
@@ -20,7 +24,6 @@ function connect(
   const service = namespaces
     .flatMap(({ rows }) => rows.flatMap(({ row }) => row.services))
     .find((one) => one.key === key);
-  const flows = users?.busy.includes(key) === true;
   const stroke = service?.tone === 'bad' ? 'bad' : flows ? 'accent' : 'edge-strong';
   const style: LineStyle = { stroke, strokeWidth: flows ? 2 : 1.5, curve: 'x', flows };
   const ends = [{ x: from.x + from.width, y: from.y + from.height / 2 }, ...via, { x: to.x, y: to.y + to.height / 2 }];
@@ -79,7 +82,8 @@ export function drawRouters(
     const y = columns.isNarrow ? lowest : Math.max(free, Math.min(wanted, lowest, top + 160));
     const box = { ...span, y, height: ROUTER_HEIGHT };
     free = y + pitch;
-    if (!columns.isNarrow) for (const key of targets) connect(context, users, box, boxes.get(key)!, key);
+    if (!columns.isNarrow)
+      for (const key of targets) connect(context, isBusy(users, key, router.key), box, boxes.get(key)!, key);
     drawRouter(context, router, box, label(router.name));
     sheet.say(`${router.kind} ${router.name}: ${describeRouter(router)}`);
     boxes.set(router.key, box);
@@ -119,7 +123,8 @@ export function drawUsers(
     const icon = { x: x + width / 2 - 14, y, width: 32, height: 28 };
     const frame = { x, y: y - 3, width, height: INSIDE_HEIGHT };
     if (isInside) sheet.shape('box', frame, { fill: 'well', stroke: 'edge', strokeWidth: 1, radius: 8 });
-    for (const key of entrances) connect(context, users, icon, boxes.get(key)!, key, detour(context, key, boxes));
+    for (const key of entrances)
+      connect(context, isBusy(users, key), icon, boxes.get(key)!, key, detour(context, key, boxes));
     sheet.icon(UsersIcon, icon, 28, 'ink');
     sheet.text(t('users'), { ...label, y: y + 28, bold: true });
     if (isInside) sheet.paragraph(t('inCluster'), { ...label, y: y + 46, size: 12 });
@@ -131,7 +136,7 @@ export function drawUsers(
 function groupsOf(users: Users, boxes: ReadonlyMap<string, Rect>) {
   const group = (keys: readonly string[], isInside: boolean) => {
     const entrances = keys.filter((key) => boxes.has(key));
-    const first = boxes.get(entrances.find((key) => users.busy.includes(key)) ?? entrances[0] ?? '');
+    const first = boxes.get(entrances.find((key) => isBusy(users, key)) ?? entrances[0] ?? '');
     return { entrances, isInside, level: first ? first.y + first.height / 2 : 0 };
   };
   const [outside, inside] = [group(users.entrances, false), group(users.internalEntrances, true)];

@@ -67,7 +67,7 @@ function usersOf({ world, tallies, atUs }: Snapshot, entries: readonly Entry[]):
     failedLastMinute: sumOf(recent)[1],
     entrances: [...new Set([...entries.map(({ key }) => key), ...external.map(([first]) => first!)])],
     internalEntrances: [...new Set(internal.map(([first]) => first!))],
-    busy: [...new Set([...external, ...internal].flat())],
+    paths: [...external, ...internal],
   };
 }
 

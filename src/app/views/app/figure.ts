@@ -20,7 +20,7 @@ function rank({ namespaces, users }: AppFacts): { readonly ranked: readonly Row[
     ...all.filter(({ isSubject }) => isSubject),
     ...all.filter(({ health }) => health === 'down'),
     ...all.filter(({ health }) => health !== 'fine'),
-    ...all.filter(({ services }) => services.some(({ key }) => users?.busy.includes(key))),
+    ...all.filter(({ services }) => services.some(({ key }) => users?.paths.flat().includes(key))),
   ]);
   return { ranked: [...new Set([...needed, ...all.filter(isCentral), ...all])], needed: needed.size };
 }

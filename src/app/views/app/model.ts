@@ -117,8 +117,8 @@ export interface Users {
   readonly entrances: readonly string[];
   /** Those that get requests at a ClusterIP, which only users inside the cluster can reach. */
   readonly internalEntrances: readonly string[];
-  /** The keys of everything that requests pass. */
-  readonly busy: readonly string[];
+  /** The keys along each way that requests take: a Service, or a router and a Service. */
+  readonly paths: readonly (readonly string[])[];
 }
 
 export interface AppFacts {

@@ -22,8 +22,8 @@ export const [ROW_GAP, NAMESPACE_GAP, TILE_HEIGHT, FOLD_HEIGHT, LINE_HEIGHT] = [
 /** The size of an extra's icon with its margin. */
 export const CHIP = 20;
 const [PADDING, TILE_WIDTH, MAX_GRANTS] = [8, 116, 2];
-/** The width of a router that says "No controller". */
-const PROBLEM_WIDTH = 100;
+/** The least widths of a router that says "Gateway", and of one that says "No controller". */
+const [ROUTER_WIDTH, PROBLEM_WIDTH] = [64, 100];
 
 /** The least width of a place, and the widths from which it has a power switch, and pods that are cards. */
 const [MIN_PLACE, PLACE_WITH_SWITCH, CARD_PLACE] = [44, 64, 94];
@@ -81,8 +81,8 @@ function columnsOf(
   const frame = { x, width: width - x - 1 };
   x += isNarrow ? 4 : PADDING;
   const allRouters = namespaces.flatMap((one) => one.routers);
-  const hasProblem = !isNarrow && allRouters.some(({ problem }) => problem === 'noController');
-  const routers = next(Math.max(share(allRouters.length > 0, 0.09), hasProblem ? PROBLEM_WIDTH : 0), 28);
+  const least = allRouters.some(({ problem }) => problem === 'noController') ? PROBLEM_WIDTH : ROUTER_WIDTH;
+  const routers = next(allRouters.length > 0 && !isNarrow ? Math.max(share(true, 0.09), least) : 0, 28);
   const services = next(
     share(
       rows.some((row) => row.services.length > 0),
