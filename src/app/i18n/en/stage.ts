@@ -153,7 +153,7 @@ export const stage = {
     answers_other: '{{count}} endpoints',
     dead_one: "{{count}} doesn't answer",
     dead_other: "{{count}} don't answer",
-    deadShort: '{{answer}} of {{count}} respond',
+    deadShort: '{{dead}} of {{count}} dead',
     more_one: '+ {{count}} more Service',
     more_other: '+ {{count}} more Services',
   },

@@ -161,7 +161,7 @@ export const stage: Translation<typeof english> = {
     answers_other: '엔드포인트 {{count}}개',
     dead_one: '{{count}}개 응답 없음',
     dead_other: '{{count}}개 응답 없음',
-    deadShort: '{{count}}개 중 {{answer}}개 응답',
+    deadShort: '{{count}}개 중 {{dead}}개 중단',
     more_one: '서비스 {{count}}개 더',
     more_other: '서비스 {{count}}개 더',
   },

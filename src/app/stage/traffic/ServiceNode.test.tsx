@@ -46,3 +46,15 @@ test("a pod that fails its readiness probe isn't counted as a ready endpoint", a
   await wait(30);
   expect(card('web')).toHaveTextContent(/\D1 endpoint$/);
 });
+
+test("a Service counts its dead endpoints, and doesn't claim that the others respond on a wrong port", async () => {
+  const { kubectl, run, wait } = openCluster(await openStore());
+  await loadTexts();
+  for (const node of ['node-1', 'node-2', 'node-3'])
+    await kubectl(`run ${node} --image=nginx --labels=app=web --overrides='{"spec":{"nodeName":"${node}"}}'`);
+  await kubectl('create service clusterip web --tcp=80:81');
+  await wait(30);
+  await run({ type: 'fault', fault: 'power-off', target: 'node-1' });
+  await wait(1);
+  expect(card('web', 'default', 240)).toHaveTextContent(/web1 of 3 dead$/);
+});

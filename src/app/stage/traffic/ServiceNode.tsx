@@ -49,7 +49,8 @@ export const ServiceNode = memo(function ServiceNode({
     free >= KIND_WIDTH + STATUS_WIDTH + textWidth(namespace);
   const listed = t('service.answers', { count: ready });
   const silent = dead > 0 && t('service.dead', { count: dead });
-  const status = silent ? t('service.deadShort', { count: ready, answer: ready - dead }) : listed;
+  // It doesn't say that the others respond: a wrong port or a policy can stop their requests too.
+  const status = silent ? t('service.deadShort', { count: ready, dead }) : listed;
   // Narrow cards all show a fraction, whatever their names, so that they can be compared.
   const hasWord =
     (isAlone || width >= MIN_WIDTH_FOR_WORD) && free >= STATUS_WIDTH + (dead > 0 && ready > 9 ? textWidth('00') : 0);
