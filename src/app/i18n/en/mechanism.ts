@@ -218,6 +218,7 @@ export const mechanism = {
     notReady: 'marks {{name}} NotReady',
   },
   travel: {
+    pods: '{{count}} pods',
     newPod_one: 'new pod',
     newPod_other: 'new pods',
     noNode: 'no node yet',

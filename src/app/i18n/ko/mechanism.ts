@@ -211,6 +211,7 @@ export const mechanism: Translation<typeof english> = {
     notReady: '{{name}} NotReady 표시',
   },
   travel: {
+    pods: '파드 {{count}}개',
     newPod_one: '새 파드',
     newPod_other: '새 파드',
     noNode: '노드 미정',

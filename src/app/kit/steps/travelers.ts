@@ -20,6 +20,8 @@ export interface Traveler {
   readonly delivery: MessageRecord | undefined;
   /** How many pods of its group travel with it, including its own. */
   readonly count: number;
+  /** Whether those pods have different owners, so that no workload's name fits them all. */
+  readonly isMixed?: boolean;
   readonly isLead: boolean;
   /** Whether it's one of several copies that go to different receivers. */
   readonly isCopy?: boolean;
@@ -98,6 +100,9 @@ function deliveriesAt(store: Store, { deliveries, cargo, failure }: TripRecord, 
   return failure ? deliveries.slice(0, 1) : deliveries.filter((one) => isDrawn(one) && us < one.receivedUs);
 }
 
+/** The same for the pods of one owner, also before they have names. */
+const familyOf = ({ cargo, key }: TripRecord): string => ('pod' in cargo && cargo.pod.generateName) || key;
+
 /** Pods that left together are one traveler until their ways part. Of the other trips, only the lead is drawn. */
 export function travelersOf(store: Store): Traveler[] {
   const us = travelUs(store);
@@ -113,7 +118,11 @@ export function travelersOf(store: Store): Traveler[] {
       const isCopy = delivery !== undefined && trip.deliveries.length > 1 && !delivery.to.endsWith('/kubelet');
       const id = isCopy ? `${trip.id} ${delivery.to}` : String(trip.id);
       const traveler = { id, trip, delivery, count: 1, isLead: trip.group === lead?.group, isCopy, isLeaving };
-      found.set(place, known ? { ...known, count: known.count + 1 } : { ...traveler, phase: phaseOf(trip, us) });
+      const isMixed = known !== undefined && (known.isMixed === true || familyOf(known.trip) !== familyOf(trip));
+      found.set(
+        place,
+        known ? { ...known, count: known.count + 1, isMixed } : { ...traveler, phase: phaseOf(trip, us) },
+      );
     }
   }
   const stopped = stoppedTrip(store, us);

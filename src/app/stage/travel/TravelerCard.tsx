@@ -18,7 +18,7 @@ export function TravelerCard({ traveler, face }: { readonly traveler: Traveler; 
   const { shape, title, suffix, note, isSmall, version, width, height } = face;
   const isUnderWay = useIsPresent() && phase !== 'stopped';
   const Icon = shape === 'deletion' ? Trash2 : shape === 'outline' ? Box : undefined;
-  const color = { '--workload': version && cssHue(colorFor(world, version)) } as CSSProperties;
+  const color = { '--workload': version ? cssHue(colorFor(world, version)) : 'var(--ink-soft)' } as CSSProperties;
   return (
     <m.div
       className={classNames(

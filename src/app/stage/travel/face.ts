@@ -41,21 +41,22 @@ const recordOf = (title: string, note: string): Words => ({
   version: undefined,
 });
 
-function podWords({ trip, count, phase }: Traveler, cargo: Extract<Cargo, { pod: unknown }>, t: T): Words {
+function podWords({ trip, count, phase, isMixed }: Traveler, cargo: Extract<Cargo, { pod: unknown }>, t: T): Words {
   const name = phase === 'unnamed' ? `${cargo.pod.generateName}00000` : nameIn(trip.key);
   const record = { object: { metadata: { ...cargo.pod, name } } } as ObjectRecord;
   const { workload, suffix } = nameParts(record);
-  const shown = count > 1 ? `×${count}` : phase === 'unnamed' ? '' : suffix;
+  const own = count > 1 ? `×${count}` : phase === 'unnamed' ? '' : suffix;
+  const [who, shown] = isMixed ? [t('travel.pods', { count }), ''] : [workload, own];
   // A deletion is a request about a pod. Drawn as one, it would look like the pod moving.
   if (cargo.type === 'deletion') {
     const title = t(cargo.isEviction ? 'travel.evict' : 'travel.delete');
-    return { ...recordOf(title, shortened(`${workload} ${shown}`.trim())), shape: 'deletion' };
+    return { ...recordOf(title, shortened(`${who} ${shown}`.trim())), shape: 'deletion' };
   }
   if (cargo.type === 'ready')
     return recordOf(t('travel.status'), t('travel.isReady', { name: shortened(suffix || workload) }));
   const unassigned = t(phase === 'unnamed' ? 'travel.newPod' : 'travel.noNode', { count });
   const note = cargo.type === 'new-pod' ? unassigned : count > 1 ? t('travel.assigned') : `→ ${cargo.node}`;
-  return { shape: 'outline', title: workload, suffix: shown, note, version: versionOf(record) };
+  return { shape: 'outline', title: who, suffix: shown, note, version: isMixed ? undefined : versionOf(record) };
 }
 
 function wordsOf(traveler: Traveler, t: T): Words {
