@@ -1,6 +1,6 @@
 import type { Locator, Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { Finger } from './finger.ts';
+import { Finger, settled } from './finger.ts';
 import { Kubeglass } from './page.ts';
 import { PHONES } from './play/steps.ts';
 import { survey } from './play/survey.ts';
@@ -48,6 +48,12 @@ test.each(PHONES)('at %o, the opening shows its headline, its step and its actio
   expect(await Promise.all([page.locator('.guide__title'), primary].map(isInSight))).toEqual([true, true]);
   await button(page, 'Earlier step').tap();
   await button(page, 'Back to now').waitFor();
+  await expect.poll(() => isInSight(steps.nth(-2))).toBe(true);
+  // A swipe moves the selection, so that the stage shows the step that is in sight.
+  const { x, y, width } = await settled(steps.nth(-2));
+  await (await Finger.on(page)).drag({ x: x + 10, y: y + 20 }, { x: x + width * 0.6, y: y + 20 });
+  await steps.nth(-3).getByRole('button', { pressed: true }).waitFor();
+  await button(page, 'Later step').tap();
   await expect.poll(() => isInSight(steps.nth(-2))).toBe(true);
   await button(page, 'Later step').tap();
   await expect.poll(() => isInSight(steps.last())).toBe(true);

@@ -1,4 +1,4 @@
-import { useLayoutEffect, useState, type ReactNode, type RefObject } from 'react';
+import { useEffectEvent, useLayoutEffect, useState, type ReactNode, type RefObject } from 'react';
 import { useTexts } from '../../../i18n/index.ts';
 import { selectStep } from '../../../kit/steps/select-step.ts';
 import { store } from '../../../state/index.ts';
@@ -18,15 +18,21 @@ export function useStepPager(
 ): Readonly<Partial<Record<'earlier' | 'later', ReactNode>>> {
   const { t } = useTexts('steps');
   const wanted = steps.findLastIndex(({ id }) => marked === undefined || id === marked);
-  // A swipe shows another step without selecting it.
   const [shown, setShown] = useState(wanted);
+  const isSelected = store().highlight.getState().selectedStep !== undefined;
+  // A swipe doesn't stop the present. But once the stage shows a step's moment, it follows the swipe.
+  const onSwiped = useEffectEvent((at: number) => {
+    if (isSelected && at !== wanted) selectStep(store(), action, steps[at]?.id, true);
+  });
   const isHandheld = useIsHandheld();
   // Scroll snapping follows its step when another is added before it, so a new length needs a new position too.
   useLayoutEffect(() => {
     if (!isHandheld) return undefined;
     const row = list.current!;
     const showWanted = (): void => void (row.scrollLeft = wanted * row.clientWidth);
-    row.onscroll = () => setShown(Math.round(row.scrollLeft / row.clientWidth));
+    const position = (): number => Math.round(row.scrollLeft / row.clientWidth);
+    row.onscroll = () => setShown(position());
+    row.onscrollend = () => onSwiped(position());
     showWanted();
     return watchSize(row, showWanted);
   }, [isHandheld, list, wanted, steps.length]);
@@ -36,7 +42,6 @@ export function useStepPager(
     </IconButton>
   );
   if (!isHandheld) return {};
-  const isSelected = store().highlight.getState().selectedStep !== undefined;
   return {
     earlier: button('toEarlier', shown - 1, shown > 0),
     later: button('toLater', shown + 1, shown < steps.length - 1 || isSelected),
