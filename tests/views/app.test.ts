@@ -169,3 +169,18 @@ test('requests are drawn only on the way that they take, and no kind is shortene
   ]);
   expect(textsOf(drawing)).toContain('LoadBalancer');
 });
+
+test('in a small window, the words that explain a failure are whole', async ({ onTestFinished }) => {
+  const small = await startCluster({ ...workers({ count: 2 }), ingress: true });
+  onTestFinished(small.close);
+  await small.kubectl('create deployment web --image=nginx');
+  await small.kubectl('expose deployment web --port=80');
+  await small.kubectl('create ingress web --class=nginx --rule=/*=web:80');
+  await small.kubectl('cordon node-1 node-2');
+  await small.kubectl('scale deployment web --replicas=2');
+  await small.kubectl('scale deployment ingress-nginx-controller -n ingress-nginx --replicas=0');
+  await small.wait(60);
+  const figure = appFigure(appFacts(snapshotOf(small.store))!, small.store.world, {});
+  const texts = textsOf(fitEverywhere(figure, { ...rooms.desktop, width: 700 }));
+  expect(texts.join(' ')).toMatch(/No node.*Pending.*Ingress Down/);
+});

@@ -50,7 +50,7 @@ export function chipsOf(context: Painter, { key, cause, disks, extras }: Row, pr
   }
   if (!cause) return chips;
   const [label, description] = [t(`cause.${cause}`), t(`causeInFull.${cause}`)];
-  return [{ key, name: label, label, description, icon: Ban, paint: 'bad' }, ...chips];
+  return [{ key, name: label, label, short: t(`causeShort.${cause}`), description, icon: Ban, paint: 'bad' }, ...chips];
 }
 
 /** Gives each chip a line while there are enough. Of those that share a line, only the first has a label. */

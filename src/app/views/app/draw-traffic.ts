@@ -38,9 +38,11 @@ export function describeRouter(router: Router): string {
 }
 
 /** Draws its kind, name and problem on a line each. With fewer lines, the problem replaces the name. */
-export function drawRouter({ sheet }: Painter, router: Router, box: Rect, label: string): void {
+export function drawRouter({ sheet, t }: Painter, router: Router, box: Rect, label: string): void {
   const { key, kind, name } = router;
-  const problem = problemOf(router);
+  const inFull = problemOf(router);
+  const isCut = sheet.widthOf(inFull, { size: 12, bold: true }) > box.width - 10;
+  const problem = isCut && router.problem === 'controllerDown' ? t('routerDown') : inFull;
   const count = Math.min(problem ? 3 : 2, Math.floor((box.height - 8) / 16));
   const at = (line: number) => ({
     x: box.x + 6,

@@ -72,9 +72,10 @@ function drawHeader(context: Context, places: readonly Place[], y: number): void
     const box = { x: x + 2, y, width: width - 4, height: HEADER_HEIGHT };
     const place = places.find((one) => one.id === id);
     const label = place?.kind === 'others' ? t('otherZones', { count: place.members.length }) : labels.get(id)!;
-    const at = { x: x + width / 2, y: y + 10, align: 'center', maxWidth: width - 2 } as const;
+    const hasTwoLines = sheet.widthOf(t('noNode'), font) > width - 2;
+    const at = { x: x + width / 2, y: y + (hasTwoLines ? 2 : 10), align: 'center', maxWidth: width - 2 } as const;
     if (place) drawPlaceHeader(context, place, box, label);
-    else sheet.text(t('noNode'), { ...at, ...font, paint: 'wait' });
+    else sheet.paragraph(t('noNode'), { ...at, ...font, paint: 'wait' });
   }
   if (density !== 'dense') return;
   const caption = { y: y + HEADER_HEIGHT - 18, ...NOTE };

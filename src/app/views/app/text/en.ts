@@ -87,6 +87,7 @@ export const appView = {
   nodesOff: '{{off}} of {{nodes}} off',
   noPower: 'No power',
   off: 'Off',
+  routerDown: 'Down',
   hasPower: 'Powered on',
   noNode: 'No node',
   namespace: 'Namespace {{name}}',
@@ -101,6 +102,7 @@ export const appView = {
   pods: 'Pods',
   crowd: { ok: '{{count}} Ready', wait: '{{count}} not ready', dead: '{{count}} without power' },
   cause: { quota: 'Exceeded quota', refused: 'Pods rejected', unschedulable: 'Unschedulable' },
+  causeShort: { quota: 'Quota', refused: 'Rejected', unschedulable: 'Pending' },
   causeInFull: {
     quota: "The API server rejects new pods, because they would exceed the namespace's ResourceQuota.",
     refused: 'The API server rejects new pods. The FailedCreate events say why.',

@@ -90,6 +90,7 @@ export const appView: Translation<typeof en> = {
   nodesOff: '{{off}}/{{nodes}} 꺼짐',
   noPower: '전원 꺼짐',
   off: '꺼짐',
+  routerDown: '중단',
   hasPower: '전원 켜짐',
   noNode: '노드 없음',
   namespace: '네임스페이스 {{name}}',
@@ -104,6 +105,7 @@ export const appView: Translation<typeof en> = {
   pods: '파드',
   crowd: { ok: 'Ready {{count}}개', wait: 'Ready 아님 {{count}}개', dead: '전원 꺼짐 {{count}}개' },
   cause: { quota: '쿼터 초과', refused: '파드 거부됨', unschedulable: '스케줄 불가' },
+  causeShort: { quota: '쿼터', refused: '거부됨', unschedulable: 'Pending' },
   causeInFull: {
     quota: '네임스페이스의 리소스쿼터를 초과하므로 API 서버가 새 파드를 거부합니다.',
     refused: 'API 서버가 새 파드를 거부합니다. 이유는 FailedCreate 이벤트에서 확인하세요.',
