@@ -81,7 +81,7 @@ test('Learn opens the story of a node failure on its own cluster', async () => {
   await press('Next', story);
   await says('After 50 s without a heartbeat, the status of node-2 becomes Unknown.');
   await pressKeys(app, 'ArrowRight', 6);
-  await says(/^shop-\S+ is running on node-[13] and is Ready\.$/);
+  await says(/^The kubelet on node-[13] reports that shop-\S+ is Ready\.$/);
 });
 
 test('the story of a leader election asks its question only once', async () => {

@@ -92,7 +92,7 @@ export const storySteps = {
       text: ['Pods never move between nodes. {{heir}} is a new pod.', 'Pods never move between nodes.'],
     },
     reborn: {
-      title: '{{heir}} is running on {{heirNode}} and is Ready.',
+      title: 'The kubelet on {{heirNode}} reports that {{heir}} is Ready.',
       text: 'Recovery took {{totalUs}} from the last heartbeat.',
     },
   },

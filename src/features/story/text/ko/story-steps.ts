@@ -94,7 +94,7 @@ export const storySteps: Translation<typeof english.storySteps> = {
       ],
     },
     reborn: {
-      title: '{{heir}}이(가) {{heirNode}}에서 Ready 상태가 됩니다.',
+      title: '{{heirNode}}의 kubelet이 {{heir}}의 Ready 상태를 보고합니다.',
       text: '마지막 하트비트부터 복구까지 {{totalUs}} 걸렸습니다.',
     },
   },
