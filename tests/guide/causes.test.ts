@@ -80,7 +80,7 @@ const cases: readonly Case[] = [
   ['failed', /`Error`/, ['run once --image=busybox:1.36 --restart=Never -- false', 12]],
   [
     'readiness',
-    /^All requests to web.*no ready endpoints.*readiness probe/,
+    /^All user requests to web.*no ready endpoints.*readiness probe/,
     served(web({ readinessProbe: probe(81) })),
   ],
   ['quota', /quota keeps web/, ['create quota few --hard=pods=1', 1, web({}, {}, 2), 8]],
@@ -182,7 +182,7 @@ const cases: readonly Case[] = [
   ],
   [
     'kubelet',
-    /^All requests.*kubelet on node-1/,
+    /^All user requests.*kubelet on node-1/,
     [...served(onNode1), fault('freeze', 'node-1/kubelet'), 65],
     [fault('thaw', 'node-1/kubelet'), 15],
   ],
@@ -205,7 +205,7 @@ const cases: readonly Case[] = [
   stopped('etcd', /can't be stored/),
   [
     'kube-apiserver',
-    /^All requests.*hasn't run since node-1 restarted/,
+    /^All user requests.*hasn't run since node-1 restarted/,
     [
       ...served(onNode1),
       fault('stop', 'kube-apiserver'),

@@ -92,7 +92,7 @@ export const results = {
   recovered_other: 'The {{count}} pods from {{name}} were replaced after {{time}}.',
   recovered_waited_one: 'Kubernetes gave the node {{wait}} to come back, so its pod was replaced after {{time}}.',
   recovered_waited_other:
-    'Kubernetes waited {{wait}} for {{name}} to come back, so {{count}} pods were replaced after {{time}}.',
+    'Kubernetes waited {{wait}} for {{name}} to come back, so replacing {{count}} pods took {{time}}.',
   nothingToReplace: '{{name}} had no pods left to replace.',
   repaired: '{{name}} was repaired after {{time}}.',
   repaired_many: '{{name}} were repaired after {{time}}.',

@@ -109,7 +109,7 @@ export const status = {
     served: 'Requests are being answered.',
     failing: 'Some requests are failing.',
     failing_most: 'Most requests are failing.',
-    down: 'Every request to a Service is failing.',
+    down: 'Users get no answers from at least one Service.',
   },
   powerOn: 'Power on {{node}}',
   powerOn_many: 'Power on {{count}} nodes',

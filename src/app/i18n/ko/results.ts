@@ -94,7 +94,7 @@ export const results: Translation<typeof english> = {
   recovered_waited_one:
     '{{name}}이(가) 돌아오기를 {{wait}} 기다렸기 때문에 파드 {{count}}개는 {{time}} 만에 대체되었습니다.',
   recovered_waited_other:
-    '{{name}}이(가) 돌아오기를 {{wait}} 기다렸기 때문에 파드 {{count}}개는 {{time}} 만에 대체되었습니다.',
+    '{{name}}이(가) 돌아오기를 {{wait}} 기다렸기 때문에 파드 {{count}}개를 모두 대체하는 데 {{time}} 걸렸습니다.',
   nothingToReplace: '{{name}}에는 대체할 파드가 남아 있지 않았습니다.',
   repaired: '{{name}}이(가) {{time}} 만에 복구되었습니다.',
   repaired_many: '{{name}}이(가) {{time}} 만에 복구되었습니다.',

@@ -111,7 +111,7 @@ export const status: Translation<typeof english> = {
     served: '요청은 정상적으로 처리되고 있습니다.',
     failing: '일부 요청이 실패하고 있습니다.',
     failing_most: '대부분의 요청이 실패하고 있습니다.',
-    down: '한 서비스로 가는 요청이 모두 실패하고 있습니다.',
+    down: '하나 이상의 서비스에서 사용자 요청이 모두 실패하고 있습니다.',
   },
   powerOn: '{{node}} 전원 켜기',
   powerOn_many: '노드 {{count}}개 전원 켜기',

@@ -8,7 +8,7 @@ export const diagnosis = {
   lesson: 'Lesson: {{title}}',
   moreMistakes: 'Mistakes that are not listed: {{more}}.',
   failing: {
-    none: 'All requests to {{name}} are failing.',
+    none: 'All user requests to {{name}} are failing.',
     most: 'Most requests to {{name}} are failing.',
     few: 'Some requests to {{name}} are failing.',
     oneIn: '1 in {{total}} requests to {{name}} is failing.',

@@ -9,7 +9,7 @@ export const diagnosis: Translation<typeof english> = {
   lesson: '레슨: {{title}}',
   moreMistakes: '표시하지 않은 실수: {{more}}개.',
   failing: {
-    none: '{{name}} 서비스의 요청이 모두 실패합니다.',
+    none: '{{name}} 서비스의 사용자 요청이 모두 실패합니다.',
     most: '{{name}} 서비스의 요청이 대부분 실패합니다.',
     few: '{{name}} 서비스의 요청이 일부 실패합니다.',
     oneIn: '{{name}} 서비스의 요청 {{total}}개 중 1개가 실패합니다.',
