@@ -51,7 +51,11 @@ test.each(PHONES)('at %o, the opening shows its headline, its step and its actio
   await expect.poll(() => isInSight(steps.nth(-2))).toBe(true);
   // A swipe moves the selection, so that the stage shows the step that is in sight.
   const { x, y, width } = await settled(steps.nth(-2));
-  await (await Finger.on(page)).drag({ x: x + 10, y: y + 20 }, { x: x + width * 0.6, y: y + 20 });
+  const finger = await Finger.on(page);
+  // It goes well past half a step and rests, so that the result doesn't depend on the speed of a fling.
+  await finger.pull({ x: x + 10, y: y + 20 }, { x: x + width * 0.9, y: y + 20 });
+  await page.waitForTimeout(300);
+  await finger.lift();
   await steps.nth(-3).getByRole('button', { pressed: true }).waitFor();
   await button(page, 'Later step').tap();
   await expect.poll(() => isInSight(steps.nth(-2))).toBe(true);
