@@ -64,7 +64,8 @@ export default defineConfig({
       { extends: true, test: { name: 'slow', include: ['{src,scripts,tests}/**/*.slow.test.ts'] } },
       {
         extends: true,
-        test: { ...inJsdom, name: 'slow-component', include: ['{src,tests}/**/*.slow.test.tsx'] },
+        // Some of these open the whole page too.
+        test: { ...inJsdom, name: 'slow-component', include: ['{src,tests}/**/*.slow.test.tsx'], isolate: true },
       },
       {
         extends: true,
