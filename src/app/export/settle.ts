@@ -15,13 +15,14 @@ const isLoading = (): boolean =>
   (stageElement() as Element | null) === null ||
   document.querySelector('.stage figure:empty, .drawn-view__content:empty') !== null;
 
-async function waitForPaint(signal: AbortSignal): Promise<void> {
+/** Waits until the page has rendered the time that is shown. Throws if aborted. */
+export async function waitForPaint(signal?: AbortSignal): Promise<void> {
   const settled = new Promise((resolve) => setTimeout(resolve, SETTLE_MS));
   const paint = () => new Promise<void>((resolve) => nextFrame(resolve));
-  for (let count = 0; count < SETTLE_FRAMES && !signal.aborted; count++) await paint();
+  for (let count = 0; count < SETTLE_FRAMES && !signal?.aborted; count++) await paint();
   await settled;
   await paint();
-  signal.throwIfAborted();
+  signal?.throwIfAborted();
 }
 
 /** Waits until the stage has caught up with the view and the time, and ends its animations. Throws if aborted. */

@@ -5,6 +5,7 @@ import { loadStory } from '../../../story/page/load.ts';
 import { formatVirtual, translate, type Language } from '../../../../app/i18n/index.ts';
 import { store, type StoryRef } from '../../../../app/state/index.ts';
 import { imageOf, stageElement, textOfStage } from '../../../../app/export/picture.ts';
+import { noteMoment } from '../../../../app/export/note-moment.ts';
 import { settleStage, withStage } from '../../../../app/export/settle.ts';
 import { FrameCanvas } from './frame-canvas.ts';
 import { durationMs, framesOfRange, framesOfStory, type Caption, type Frame } from './frames.ts';
@@ -26,7 +27,7 @@ interface Clip {
   readonly texts: readonly string[];
 }
 
-/** Records a time range or a story as a GIF, by showing each frame on the stage. Then restores the playhead and view. */
+/** Records a time range or a story as a GIF, by showing each frame on the stage. Then restores the moment and view. */
 export const recordClip = (source: TimeRange | StoryRef, options: RecordOptions): Promise<Clip> =>
   withStage(options.view, options.signal, () => record(source, options));
 
@@ -37,7 +38,7 @@ async function record(source: TimeRange | StoryRef, options: RecordOptions): Pro
   if (frames.length === 0) throw new Error(t('errors.noStory'));
   const canvas = new FrameCanvas(stageElement());
   const gif = new GifWriter();
-  const restore = savePlayback();
+  const goBack = noteMoment();
   const texts = new Set<string>();
   let read: Caption | undefined;
   try {
@@ -57,7 +58,7 @@ async function record(source: TimeRange | StoryRef, options: RecordOptions): Pro
     signal.throwIfAborted();
     return { gif: gif.finish(), texts: [...texts] };
   } finally {
-    restore();
+    await goBack();
   }
 }
 
@@ -71,21 +72,6 @@ async function framesOf(source: TimeRange | StoryRef, { language, signal }: Reco
       flies: step.spec.within === undefined,
     })),
   );
-}
-
-/** Returns a function that restores the playhead, the clock and the open story's scene. */
-function savePlayback(): () => void {
-  const { playback, replay, storyPlayer } = store();
-  const { playheadUs } = playback.getState();
-  const { scene } = storyPlayer.state.getState();
-  const wasReplaying = replay.playing.getState();
-  replay.pause();
-  return () => {
-    // Returning to the present also restarts the clock, if the first seek paused it.
-    store().seek(playheadUs ?? Infinity);
-    storyPlayer.state.setState({ scene });
-    if (wasReplaying) replay.play();
-  };
 }
 
 /** Shows a frame on the stage and waits until the stage has caught up. */

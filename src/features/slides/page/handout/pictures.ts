@@ -1,6 +1,7 @@
 import { translate } from '../../../../app/i18n/index.ts';
 import { navigate, pageState, SCRIPTED, setPage, store, toView, viewUs } from '../../../../app/state/index.ts';
 import { isCutOff, subjectElement } from '../../../../app/export/figure.ts';
+import { noteMoment } from '../../../../app/export/note-moment.ts';
 import { keyOfStage } from '../../../../app/export/picture.ts';
 import { settleStage } from '../../../../app/export/settle.ts';
 import { svgOf } from '../../../../app/export/svg/svg-of.ts';
@@ -73,13 +74,13 @@ async function showStill(index: number, signal: AbortSignal): Promise<void> {
   await settleStage(signal);
 }
 
-/** Returns a function that goes back to the slide that is shown now, or else to the time, view, selection and panel. */
+/** Returns a function that goes back to the slide that is shown now, or else to the moment, view, selection and panel. */
 function saveView(): () => Promise<void> {
-  const { deck, playback, selection, settings, storyPlayer } = store();
+  const { deck, selection, settings, storyPlayer } = store();
   const { mode, paneOrder } = pageState.getState();
   const stageView = store().view.getState();
   const { at, shown } = deck.state.getState();
-  const { playheadUs, clock } = playback.getState();
+  const returnToMoment = noteMoment();
   const { selected, view } = selection.getState();
   const { drawerOpen, drawerPanel } = settings.getState();
   return async () => {
@@ -88,13 +89,12 @@ function saveView(): () => Promise<void> {
       storyPlayer.over();
       deck.leave();
       deck.state.setState({ at });
-      store().seek(playheadUs ?? Infinity);
-      if (playheadUs === null && !clock.paused) store().clock({ type: 'play' });
       navigate(toView(stageView), SCRIPTED);
       selection.getState().select(selected, view);
       settings.getState().change({ drawerOpen, drawerPanel });
     }
     navigate({ mode }, SCRIPTED);
     setPage({ paneOrder });
+    if (!shown) await returnToMoment();
   };
 }
