@@ -100,9 +100,9 @@ export interface Cluster {
   fault(fault: Fault, target: string | readonly string[], options?: FaultOptions): Promise<void>;
   /** Lets virtual time pass, such as `500ms`, `30s`, `6m` or `1h30m`. */
   advance(duration: string): Promise<void>;
-  /** The session so far. `createCluster` and the page continue from it. */
+  /** The session so far, with the slides and branches that it was opened with. `createCluster` and the page open it. */
   session(): Session;
-  /** A URL that opens the session in the page at `page`. Default: where `npx kubeglass` serves it. */
+  /** A URL that opens the cluster, without slides, in the page at `page`. Default: where `npx kubeglass` serves it. */
   link(page?: string): string;
 }
 

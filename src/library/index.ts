@@ -76,12 +76,13 @@ function differencesOf({ divergence }: HeadlessCluster): string[] {
 export const createCluster: typeof api.createCluster = async (source = {}) => {
   const { session, hasManifests } = readSource(source);
   const cluster = hasManifests ? startWithManifests(session) : new HeadlessCluster(session);
+  const { bookmarks, futures } = session;
   return {
     differences: differencesOf(cluster),
     run: async (command, options) => run(cluster, command, options),
     fault: async (fault, target, options) => inject(cluster, fault, target, options),
     advance: async (duration) => cluster.advance(durationUs('duration', duration, remainingUs(cluster))),
-    session: () => JSON.parse(JSON.stringify(cluster.signedSession())) as SessionFile,
+    session: () => JSON.parse(JSON.stringify({ ...cluster.signedSession(), bookmarks, futures })) as SessionFile,
     link: (page = 'http://127.0.0.1:8001/') => linkTo(cluster.signedSession(), page),
   };
 };

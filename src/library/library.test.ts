@@ -28,6 +28,17 @@ test('pods leave a node without power, and the session and its link reproduce th
   }
 });
 
+test('a session keeps the slides and the other futures of the session that was opened', async () => {
+  const bookmarks = [{ atUs: 1_000_000, name: 'Start', text: 'Three nodes' }];
+  const futures = [
+    { toUs: 2_000_000, commands: [{ atUs: 1_000_000, command: { type: 'kubectl', line: 'get nodes' } }] },
+  ];
+  const cluster = await createCluster({ ...(await createCluster({ nodes: 1 })).session(), bookmarks, futures });
+  await cluster.run('kubectl create configmap a');
+  expect(cluster.session()).toMatchObject({ bookmarks, futures });
+  expect((await createCluster(cluster.session())).session()).toEqual(cluster.session());
+});
+
 test("a scenario's manifests exist when the cluster is returned, and a session of the page opens too", async () => {
   const cluster = await createCluster(
     'nodes: 1\nmanifests: |\n  apiVersion: v1\n  kind: ConfigMap\n  metadata: {name: a}',
