@@ -3,7 +3,7 @@ import { store } from '../state/index.ts';
 import { waitForPaint } from './settle.ts';
 
 /**
- * Call this before an export moves through time. The returned function goes back to the time, the slide, the story's
+ * Call this before an export or another detour moves through time. The returned function goes back to the time, the slide, the story's
  * scene and the step of "What happened" that are shown now. A clock or a playback that runs now runs again.
  */
 export function noteMoment(): () => Promise<void> {

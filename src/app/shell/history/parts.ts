@@ -1,4 +1,4 @@
-import { currentVisit, moveToVisit, recallVisit } from '../../state/navigation/cluster-visit.ts';
+import { currentVisit, moveToVisit, recallVisit, whenArrived, workIn } from '../../state/navigation/cluster-visit.ts';
 import {
   hasLesson,
   navigate,
@@ -155,6 +155,24 @@ const namespace: PlacePart = {
   resume: (name) => name !== undefined && whenLoaded(store()).then(() => namespace.show(name)),
 };
 
+/** A slide that a detour has left. After a command, showing it again would look like undoing that. */
+const slide: PlacePart = {
+  name: 'slide',
+  isOverlay: true,
+  addsEntry: () => false,
+  sources: () => [store().deck.state, store().playback],
+  read: () => {
+    const { at, shown, live } = store().deck.state.getState();
+    return shown && !live ? `${at} ${workIn(store().session.file)}` : undefined;
+  },
+  show: async (value) => {
+    if (value === undefined) return;
+    await whenArrived(store());
+    const at = parseInt(value);
+    if (!showsSlide() && value === `${at} ${workIn(store().session.file)}`) await store().deck.show(at);
+  },
+};
+
 const visit: PlacePart = {
   name: 'visit',
   isOverlay: true,
@@ -176,6 +194,7 @@ export const pageParts: readonly PlacePart[] = [
   story,
   comparison,
   detour,
+  slide,
   nestedActivity,
   visit,
   namespace,

@@ -2,6 +2,8 @@ import { useMemo, useState } from 'react';
 import { groupBy } from '../../../protocol/collections.ts';
 import { GlossaryDialog } from '../../guide/glossary/GlossaryDialog.tsx';
 import { useLanguage, useTexts } from '../../i18n/index.ts';
+import { openRail } from '../column/panes.ts';
+import { noteQuestion } from './asked-question.ts';
 import type { Choice } from './choice.ts';
 import { ChoiceText, NoAnswer } from './ChoiceText.tsx';
 import { createFinder } from './find.ts';
@@ -38,12 +40,16 @@ export function AskResults({ query, onAsk }: AskResultsProps) {
           title: t(`groups.${id}`),
           choices: choices.slice(0, MOST_OF_A_KIND),
         }));
+  const choose = (choice: Choice): void => {
+    noteQuestion(query, () => openRail('learn'));
+    choice.run();
+  };
   const line = (choice: Choice) => (
     <button
       key={choice.id}
       type="button"
       className="palette__line"
-      onClick={query ? choice.run : () => onAsk(choice.label)}
+      onClick={() => (query ? choose(choice) : onAsk(choice.label))}
     >
       {query ? <ChoiceText choice={choice} /> : choice.label}
     </button>

@@ -3,9 +3,10 @@ import { Dialog } from 'radix-ui';
 import { useEffect, useMemo, useState } from 'react';
 import { GlossaryDialog } from '../../guide/glossary/GlossaryDialog.tsx';
 import { messagesOf, translate, useLanguage, useTexts, type Language } from '../../i18n/index.ts';
-import { store, RECENT } from '../../state/index.ts';
+import { navigate, store, RECENT } from '../../state/index.ts';
 import { AboveDialogs } from '../../ui/above-dialogs.ts';
 import { Icon } from '../../ui/index.ts';
+import { noteQuestion } from './asked-question.ts';
 import type { Choice, PageActions } from './choice.ts';
 import { ChoiceText, NoAnswer } from './ChoiceText.tsx';
 import { useProblemChoices } from './cluster-problems.ts';
@@ -59,6 +60,7 @@ function SearchDialog({ actions, onClose, onDismiss, onTerm }: SearchDialogProps
   const choose = (choice: Choice): void => {
     remember(choice.id);
     if (choice.group === 'term') return choice.run();
+    noteQuestion(query, () => navigate({ dialog: 'palette' }));
     onClose();
     // Wait until the dialog has restored focus, because the action may move it elsewhere.
     setTimeout(choice.run);

@@ -13,6 +13,8 @@ import { translate } from '../../../app/i18n/index.ts';
 import { withClusters, withSharedClusters } from '../../../app/state/activities/slide-clusters.ts';
 import { navigate, SCRIPTED, store, type Notice } from '../../../app/state/index.ts';
 import { closePane } from '../../../app/shell/column/panes.ts';
+import { askedQuestion } from '../../../app/shell/palette/asked-question.ts';
+import { noteMoment } from '../../../app/export/note-moment.ts';
 import { enterFullScreen, leaveFullScreen } from '../../../app/ui/index.ts';
 import { tidySlide } from '../logic/read.ts';
 import { isPlaceholder } from '../logic/placeholders.ts';
@@ -179,10 +181,14 @@ export async function playUntil(
 
 /** The session that shows one step by itself. `link` opens the whole lesson. Tells the user about a failure. */
 export async function figureOf(lesson: LoadedLesson, index: number, link: string): Promise<SessionFile | undefined> {
+  const { ready, clock } = store().playback.getState();
+  const returnToMoment = noteMoment();
+  const { reopen } = answerShownBy(lesson.key, lesson.steps[index]!.id) ? askedQuestion.getState() : {};
   const { made, visits } = await playUntil(lesson, index);
   const session = made && figureSession(lesson, index, link, made, visits);
   // The browser's Back button returns to the cluster that was open, if there was one.
-  if (session && store().playback.getState().ready && !store().options.embedded) noteVisit(store(), session);
+  if (session && ready && !store().options.embedded)
+    noteVisit(store(), session, clock.paused, () => returnToMoment().then(reopen));
   return session;
 }
 
