@@ -61,8 +61,8 @@ export function FollowedSlide() {
   const body = content.blocks.flatMap((block): Block[] => {
     if (block.kind !== 'question' || !view || !asked || closed) return [block];
     if (!student) return [block, { kind: 'note', text: t('poll.joinFirst') }];
-    const poll = pollIdOf(asked);
-    const vote = <Vote poll={poll} student={student} choices={own.question!.choices} counted={choice} />;
+    const [poll, { choices }] = [pollIdOf(asked), own.question!];
+    const vote = <Vote poll={poll} round={round ?? 1} student={student} choices={choices} counted={choice} />;
     return [{ kind: 'figure', id: `${poll} ${round}`, content: vote }];
   });
   const closedText = choice === undefined ? t('poll.closed') : t('poll.closedWith', { letter: letterOf(choice) });

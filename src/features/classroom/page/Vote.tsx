@@ -6,6 +6,7 @@ import { Button } from '../../../app/ui/index.ts';
 
 interface VoteProps {
   readonly poll: string;
+  readonly round: number;
   readonly student: string;
   readonly choices: readonly string[];
   /** The choice that the server had counted when it was last asked. */
@@ -13,18 +14,17 @@ interface VoteProps {
 }
 
 /** One tap sends an answer. The student can change it until the teacher closes the vote. */
-export function Vote({ poll, student, choices, counted }: VoteProps) {
+export function Vote({ poll, round, student, choices, counted }: VoteProps) {
   const { t } = useTexts('classroom');
   const [sent, setSent] = useState<number>();
   const [progress, setStatus] = useState<'sending' | 'counted' | 'failed'>();
   const answer = sent ?? counted;
   const status = progress ?? (answer === undefined ? 'choose' : 'counted');
-  // Answers are sent in order, so that the last tap is the one that counts.
-  const queue = useRef(Promise.resolve());
   const statusLine = useRef<HTMLParagraphElement>(null);
   const send = async (choice: number): Promise<void> => {
     setStatus('sending');
-    const isCounted = await sendAnswer(poll, student, choice, AbortSignal.timeout(60_000));
+    const isCounted = await sendAnswer(poll, student, { choice, round });
+    if (isCounted === undefined) return;
     setStatus(isCounted ? 'counted' : 'failed');
     if (isCounted) setSent(choice);
     // On a phone, the notice about the lost connection pushes this line out of view.
@@ -33,11 +33,7 @@ export function Vote({ poll, student, choices, counted }: VoteProps) {
   return (
     <div className="class-vote" role="group" aria-label={t('poll.label')}>
       {choices.map((choice, index) => (
-        <Button
-          key={index}
-          aria-pressed={answer === index}
-          onClick={() => void (queue.current = queue.current.then(() => send(index)))}
-        >
+        <Button key={index} aria-pressed={answer === index} onClick={() => void send(index)}>
           <b aria-hidden="true" style={{ background: `var(--answer-${index + 1})` }}>
             {LETTERS[index]}
           </b>

@@ -37,6 +37,15 @@ test.each([
   expect([status, (answer as { error: string }).error]).toEqual([400, expect.stringContaining(reason)]);
 });
 
+test("an answer to the first vote that arrives late doesn't count in the second", async () => {
+  await put('/late', { choices: 2 });
+  await put('/late/answers/a', { choice: 0, round: 1 });
+  await put('/late', { choices: 2, round: 2 });
+  expect(await put('/late/answers/b', { choice: 0, round: 1 })).toEqual([403, { error: 'round: that vote is over' }]);
+  await put('/late/answers/a', { choice: 1, round: 2 });
+  expect(await (await app.request('/late')).json()).toMatchObject({ firstCounts: [1, 0], counts: [0, 1] });
+});
+
 test('old polls go, and nobody fills the memory with voters', () => {
   const polls = new Polls();
   for (let index = 0; index <= 200; index++) polls.open(`q${index}`, 2);

@@ -1,4 +1,4 @@
-import { useEffect, useState } from 'react';
+import { useState } from 'react';
 import { useTexts } from '../../../../app/i18n/index.ts';
 import { keep, kept } from '../../../../app/state/storage/local-storage.ts';
 import { Button } from '../../../../app/ui/index.ts';
@@ -58,20 +58,13 @@ function Choosing({ question: { text, choices }, poll, round }: ChoosingProps) {
   const [own] = useState(voter);
   const [chosen, setChosen] = useState(() => countedIn(poll, round));
   const [status, setStatus] = useState<'sending' | 'counted' | 'hold'>(chosen === undefined ? 'hold' : 'counted');
-  const isSending = status === 'sending';
-  useEffect(() => {
-    if (poll === undefined || chosen === undefined || !isSending) return undefined;
-    // An answer that is still being retried must not overwrite a newer one.
-    const request = new AbortController();
-    void sendAnswer(poll, own, chosen, request.signal).then((counted) => {
-      if (counted) keep(keyOf(poll, round), String(chosen), 'tab');
-      if (!request.signal.aborted) setStatus(counted ? 'counted' : 'hold');
-    });
-    return () => request.abort();
-  }, [poll, round, own, chosen, isSending]);
-  const choose = (index: number): void => {
-    setChosen(index);
-    setStatus(poll === undefined ? 'hold' : 'sending');
+  const choose = async (choice: number): Promise<void> => {
+    setChosen(choice);
+    if (poll === undefined) return;
+    setStatus('sending');
+    const isCounted = await sendAnswer(poll, own, { choice, round });
+    if (isCounted) keep(keyOf(poll, round), String(choice), 'tab');
+    if (isCounted !== undefined) setStatus(isCounted ? 'counted' : 'hold');
   };
   if (chosen !== undefined)
     return (
@@ -91,7 +84,7 @@ function Choosing({ question: { text, choices }, poll, round }: ChoosingProps) {
           key={index}
           type="button"
           className={`ballot__choice answer answer--${index + 1}`}
-          onClick={() => choose(index)}
+          onClick={() => void choose(index)}
         >
           <b>{LETTERS[index]}</b>
           {choice}

@@ -1,4 +1,4 @@
-import { useRef, useState } from 'react';
+import { useState } from 'react';
 import type { ShopEntry, ShopsView } from '../../../../../protocol/host/class-shops.ts';
 import { useTexts } from '../../../../../app/i18n/index.ts';
 import { Button } from '../../../../../app/ui/index.ts';
@@ -15,15 +15,12 @@ export function Prediction({
 }) {
   const { t } = useTexts('shops');
   const [tapped, setTapped] = useState<boolean | 'failed'>();
-  const queue = useRef(Promise.resolve());
   if (shops.phase !== 'prepare')
     return predictsUp !== undefined && <p>{t(predictsUp ? 'predict.up' : 'predict.down')}</p>;
   const answer = typeof tapped === 'boolean' ? tapped : predictsUp;
-  const send = (isUp: boolean): void => {
+  const send = async (isUp: boolean): Promise<void> => {
     setTapped(isUp);
-    queue.current = queue.current.then(async () => {
-      if (!(await sendAnswer(shops.poll, id, isUp ? 0 : 1, AbortSignal.timeout(10_000)))) setTapped('failed');
-    });
+    if ((await sendAnswer(shops.poll, id, { choice: isUp ? 0 : 1 })) === false) setTapped('failed');
   };
   return (
     <div className="card--well tone--accent shop-prediction" role="group" aria-label={t('predict.title')}>
@@ -34,7 +31,7 @@ export function Prediction({
         </small>
       </p>
       {[true, false].map((isUp) => (
-        <Button key={String(isUp)} aria-pressed={answer === isUp} onClick={() => send(isUp)}>
+        <Button key={String(isUp)} aria-pressed={answer === isUp} onClick={() => void send(isUp)}>
           {t(isUp ? 'yes' : 'no')}
         </Button>
       ))}
