@@ -39,6 +39,8 @@ export type StateKey =
   | 'kubeglass.viKeys'
   | 'kubeglass.hidden-names'
   | 'history'
+  // Students' hand-ins, which stay out of backups. A tab adds to what is stored.
+  | 'kubeglass.grades'
   // Each tab has its own value in sessionStorage.
   | 'kubeglass.attempt'
   | 'kubeglass.editors'
@@ -46,11 +48,14 @@ export type StateKey =
   | 'kubeglass.lesson.own'
   | 'kubeglass.lesson-source.played'
   | 'kubeglass.notes-window'
+  | `kubeglass.own-yaml.${'typed' | 'seen'}`
   | 'kubeglass.presented-slide'
   | 'kubeglass.drill'
   | 'kubeglass.drill.open'
   | 'kubeglass.experiments'
   | 'kubeglass.round'
+  | 'kubeglass.review'
+  | 'kubeglass.waiting'
   | `kubeglass.answer.${string}`
   // Kubeglass's own records.
   | 'kubeglass.retry'

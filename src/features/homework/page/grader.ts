@@ -11,6 +11,11 @@ export interface Entry extends Row {
   readonly handIn?: HandIn;
 }
 
+/** What the teacher has added: a text with hand-ins, or a file that couldn't be read. */
+export type Input = { readonly source: string } & (
+  { readonly text: string } | { readonly reason: 'tooLarge' | 'notHandIn' | 'damaged' }
+);
+
 export const isWaiting = ({ grade, problem }: Row): boolean => !grade && !problem;
 
 /** A busy computer or a failed download may be the cause. */
@@ -24,6 +29,8 @@ export class Grader {
     entries: [],
     isCanceled: false,
   }));
+  /** Adding these again gives the same table. */
+  readonly inputs = createStore<readonly Input[]>()(() => []);
   private readonly runner: JobRunner<GradeRequest, GradeVerdict>;
   /** Undefined while there is no original. */
   private requestFor: ((handIn: HandIn) => GradeRequest) | undefined;
@@ -56,6 +63,7 @@ export class Grader {
       ...(read.ok && { handIn: read.value }),
     }));
     this.run([...this.state.getState().entries, ...entries]);
+    if (added.length > 0) this.note({ source, text });
     // The lessons of a set count as one hand-in.
     const [before, after] = [all, added].map((reads) => new Set(reads.map(({ link }) => link)).size);
     return before! - after!;
@@ -63,8 +71,9 @@ export class Grader {
 
   /** Adds the row of a file that couldn't be read. */
   addUnread(source: string, reason: 'tooLarge' | 'notHandIn' | 'damaged'): void {
-    if (this.isNew(source))
-      this.run([...this.state.getState().entries, { id: this.nextId++, name: '', source, problem: { reason } }]);
+    if (!this.isNew(source)) return;
+    this.run([...this.state.getState().entries, { id: this.nextId++, name: '', source, problem: { reason } }]);
+    this.note({ source, reason });
   }
 
   /** Stops grading. The finished rows stay. */
@@ -81,14 +90,20 @@ export class Grader {
   /** Empties the table. Returns a function that puts the rows back. */
   clear(): () => void {
     const { entries } = this.state.getState();
-    const [known, requestFor] = [[...this.known], this.requestFor];
+    const [known, requestFor, inputs] = [[...this.known], this.requestFor, this.inputs.getState()];
     this.stopWorkers();
     this.known.clear();
     this.run([]);
+    this.inputs.setState([], true);
     return () => {
+      this.note(...inputs);
       for (const text of known) this.known.add(text);
       this.run([...(requestFor === this.requestFor ? entries : entries.map(reset)), ...this.state.getState().entries]);
     };
+  }
+
+  private note(...added: readonly Input[]): void {
+    this.inputs.setState([...this.inputs.getState(), ...added], true);
   }
 
   private isNew(text: string): boolean {

@@ -3,6 +3,7 @@ import { effortOf } from '../logic/grade-request.ts';
 import { lessonsOf } from './assigned.ts';
 import { Grader } from './grader.ts';
 import { original } from './original.ts';
+import { keepTable } from './saved-table.ts';
 
 /** The teacher's table. It outlives the dialog, so that grading goes on while a replay is shown. */
 export const grader = new Grader({
@@ -15,4 +16,5 @@ export const grader = new Grader({
 });
 
 grader.setLessons(lessonsOf(original.getState()));
+keepTable(grader);
 original.subscribe((now, before) => now?.lessons !== before?.lessons && grader.setLessons(lessonsOf(now)));

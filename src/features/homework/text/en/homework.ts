@@ -193,7 +193,8 @@ export const homework = {
     spreadsheet: 'For a spreadsheet',
     gradebook: 'For {{name}}',
     csv: 'Download CSV',
-    note: "This table isn't saved. Each hand-in is replayed from your original, in this browser. A replay shows that the commands work, but not who wrote them. Predictions count as questions only if the lesson scores them. Hints, time and date are as the student's browser reports them.",
+    notSaved: "This browser couldn't save the table. Select Download CSV before you close or reload this page.",
+    note: "This table stays in this browser until you select Clear, and isn't part of a backup. Each hand-in is replayed from your original, in this browser. A replay shows that the commands work, but not who wrote them. Predictions count as questions only if the lesson scores them. Hints, time and date are as the student's browser reports them.",
   },
   table: {
     label: 'Results',
