@@ -8,6 +8,7 @@ const moveToRound = lazyAction(() => import('./page/start.ts').then((module) => 
 const startOnArrival = lazyAction(() => import('./page/start.ts').then((module) => module.startOnArrival), {
   skipsText: true,
 });
+const resumeReview = lazyAction(() => import('./page/review.ts').then((module) => module.resumeReview));
 
 /** The open round's ID, or `review` for a review's question. */
 const placeOf = (activity: Activity): string | undefined =>
@@ -36,7 +37,7 @@ export const recallFeature: Feature = {
       sources: () => [store().activity.state],
       read: () => placeOf(store().activity.current),
       show: moveToRound,
-      resume: (place) => place && startOnArrival(null),
+      resume: (place) => (place === 'review' ? resumeReview() : place && startOnArrival(null)),
     },
   ],
   links: {

@@ -1,4 +1,4 @@
-import { useLayoutEffect, useMemo, useState } from 'react';
+import { useEffect, useLayoutEffect, useMemo, useState } from 'react';
 import type { MessageRecord } from '../../../protocol/index.ts';
 import { FittedDocument } from '../../../app/guide/document/FittedDocument.tsx';
 import type { GuideDocument } from '../../../app/guide/document/model.ts';
@@ -7,7 +7,7 @@ import { navigate, SCRIPTED, store, type Activity } from '../../../app/state/ind
 import { FilledText, recordAnswer, ShownMessage, textIn } from '../../lesson/page/index.ts';
 import { playedStep } from '../../slides/page/figure.ts';
 import { useComparison, useSubjects } from '../../slides/page/slide-stage.ts';
-import { reviewFrame } from './review.ts';
+import { keepQuestion, reviewFrame } from './review.ts';
 
 /** Shows the question's view and moment. Returns the message that it replays, if there is one. */
 function usePicture({ source, visits, slide }: Activity<'review'>): MessageRecord | undefined {
@@ -28,7 +28,8 @@ export function ReviewGuide({ activity }: { readonly activity: Activity<'review'
   const { source, visits, review } = activity;
   const at = visits.length - 1;
   const language = useLanguage();
-  const [answer, setAnswer] = useState<number>();
+  const [answer, setAnswer] = useState(activity.answer);
+  useEffect(() => keepQuestion({ ...review, answer }), [review, answer]);
   const played = useMemo(() => playedStep(source, at, visits), [source, at, visits]);
   useSubjects(played.context);
   const message = usePicture(activity);

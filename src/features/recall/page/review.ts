@@ -5,7 +5,8 @@ import type { GuideDocument } from '../../../app/guide/document/model.ts';
 import { translate, type Language } from '../../../app/i18n/index.ts';
 import { openRail } from '../../../app/shell/column/panes.ts';
 import { leaveActivity } from '../../../app/state/activities/activity-switch.ts';
-import { store } from '../../../app/state/index.ts';
+import { keep, kept, store } from '../../../app/state/index.ts';
+import { whenLoaded } from '../../../app/state/time/waiting.ts';
 import type { Visit } from '../../lesson/logic/index.ts';
 import { findEntry, loadLesson, recordAttempt, type LoadedLesson, type Progress } from '../../lesson/page/index.ts';
 import { playUntil } from '../../slides/page/present-lesson.ts';
@@ -21,6 +22,8 @@ declare module '../../../app/state/activities/activity.ts' {
       /** The steps up to the question, and how the stage shows it. */
       readonly visits: readonly Visit[];
       readonly slide: OwnBookmark;
+      /** The choice that was submitted before a reload. */
+      readonly answer: number | undefined;
     };
   }
 }
@@ -51,7 +54,7 @@ export async function findQuestion(key: string): Promise<{ lesson: LoadedLesson;
   return lesson && at >= 0 ? { lesson, at } : void recordAttempt(key, true);
 }
 
-async function open(review: ReviewPlace): Promise<void> {
+async function open(review: ReviewPlace, answer?: number): Promise<void> {
   const key = review.keys[review.at]!;
   const round = roundIn(key);
   if (round) return startRound(round, review);
@@ -62,16 +65,30 @@ async function open(review: ReviewPlace): Promise<void> {
   const cluster = { ...cutAt(slide.cluster!, slide.atUs), playheadUs: slide.atUs + TAIL_US };
   // The lesson that has just ended would go on in a cluster with its own seed.
   store().activity.endLesson();
-  if (await openPrepared({ version: 1, ...cluster })) enter({ kind: 'review', review, source: lesson, visits, slide });
+  if (await openPrepared({ version: 1, ...cluster }))
+    enter({ kind: 'review', review, source: lesson, visits, slide, answer });
 }
 
-/** Opens the first of these questions and rounds. Tells the user if it can't. */
-export async function startReview(due: readonly string[]): Promise<void> {
+/** Opens the one at `from` of these questions and rounds, or the next that still exists. Tells the user if it can't. */
+export async function startReview(due: readonly string[], from = 0, answer?: number): Promise<void> {
   const t = translate('recall');
   const found = await Promise.all(due.map(async (key) => roundIn(key) ?? findQuestion(key))).catch(() => undefined);
   if (!found) return tell('error', t('review.failed'));
   const keys = due.filter((_, at) => found[at]);
-  return keys.length > 0 ? open({ keys, at: 0 }) : tell('info', t('review.outdated'));
+  const at = found.slice(0, from).filter(Boolean).length;
+  return at < keys.length ? open({ keys, at }, found[from] ? answer : undefined) : tell('info', t('review.outdated'));
+}
+
+type QuestionPlace = ReviewPlace & { readonly answer: number | undefined };
+
+/** Notes the open question, for a reload of this tab. */
+export const keepQuestion = (place: QuestionPlace): void => void keep('kubeglass.review', JSON.stringify(place), 'tab');
+
+/** Opens the question that was open before a reload. */
+export async function resumeReview(): Promise<void> {
+  const { keys, at, answer } = JSON.parse(kept('kubeglass.review', 'tab') ?? '{}') as Partial<QuestionPlace>;
+  await whenLoaded(store());
+  if (keys) await startReview(keys, at, answer);
 }
 
 export const backToLearn = (): void => void leaveActivity(store()).then(() => openRail('learn'));

@@ -150,6 +150,26 @@ test('Review shows a question about a replayed message with its picture, and the
   expect(dueKeys(progress().getState(), undefined)).toEqual(['nine-steps/predict']);
 });
 
+test('a reload returns to the same question of a review, with its answer', async () => {
+  const app = await openApp();
+  act(() => saveProgress(missed('nine-steps/seen', 'nine-steps/predict')));
+  await click('tab', 'Learn');
+  await press(/^Review Retry 2 things/);
+  await find('heading', 'The scheduler sees a pod with no node');
+  await click('radio', 'The API server', guide());
+  await press('Check');
+  await press('Next question');
+  await find('heading', 'What does "created" mean?');
+  await click('radio', 'A node has received it', guide());
+  await press('Check');
+  await app.reload();
+  await find('heading', 'What does "created" mean?');
+  await shows('Not quite. Try another answer.', guide());
+  expect(store().activity.current).toMatchObject({ kind: 'review', review: { at: 1 } });
+  await press('Leave the review');
+  await waitFor(() => expect(store().activity.current.kind).toBe('sandbox'));
+});
+
 test('a review that has nothing left to ask says so', async () => {
   await openApp();
   act(() => saveProgress(missed('nine-steps/removed')));
