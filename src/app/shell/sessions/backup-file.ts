@@ -11,6 +11,8 @@ import { keyInUse, otherVersionKey } from './other-versions.ts';
 
 const VERSION = 1;
 const PREFERENCE_KEYS = ['kubeglass.settings', 'kubeglass.viKeys'] as const;
+/** The teacher's place. As with a preference, a browser that has one keeps it. */
+const PLACE_KEY = 'kubeglass.running-order';
 
 const savedSession = z.object({
   name: z.string(),
@@ -49,7 +51,7 @@ export async function createBackup(saved: SavedSessions): Promise<Backup> {
   );
   const items: Backup['items'] = {};
   for (const key of workKeys()) if (!isExample(key, workText(key) ?? '')) items[key] = workText(key) ?? '';
-  for (const key of PREFERENCE_KEYS) if (kept(key) !== undefined) items[key] = kept(key)!;
+  for (const key of [...PREFERENCE_KEYS, PLACE_KEY] as const) if (kept(key) !== undefined) items[key] = kept(key)!;
   return { kubeglass: 'backup', version: VERSION, sessions, items };
 }
 
@@ -86,6 +88,8 @@ export async function restoreBackup({ sessions, items }: Backup, saved: SavedSes
   for (const entry of sessions) counts[await restoreSession(entry, saved, present)]++;
   for (const [key, text] of Object.entries(items)) if (isWorkKey(key)) counts[restoreItem(key, text, merge)]++;
   for (const key of PREFERENCE_KEYS) if (kept(key) === undefined) keep(key, items[key]);
+  const place = items[PLACE_KEY];
+  if (place && kept(PLACE_KEY) === undefined) counts[keep(PLACE_KEY, place) ? 'restored' : 'failed']++;
   return counts;
 }
 

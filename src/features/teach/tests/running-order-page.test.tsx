@@ -2,6 +2,8 @@ import { act, screen, waitFor, within } from '@testing-library/react';
 import { beforeEach, expect, test } from 'vitest';
 import { openApp } from '../../../../tests/harness/app.tsx';
 import { click, find, press, region } from '../../../../tests/harness/app/find.ts';
+import { restoreFile } from '../../../app/shell/sessions/backup-actions.ts';
+import { createBackup } from '../../../app/shell/sessions/backup-file.ts';
 import { pageState, store } from '../../../app/state/index.ts';
 import { loadLesson } from '../../lesson/page/index.ts';
 import { changeSlide, moveSlide } from '../../slides/page/edit.ts';
@@ -59,4 +61,20 @@ test('starting over asks first, and returns to joining', async () => {
   await press('Start over', await screen.findByRole('dialog'));
   expect(await currentPart()).toHaveTextContent('Join');
   expect(await find('list', 'Running order')).not.toHaveTextContent('Slide 16');
+});
+
+test("a backup takes the teacher's place to a browser that has none", async () => {
+  const app = await openApp();
+  place.setState({ part: 'lecture', done: ['join'], slides: { lecture: { at: 15, count: 40 } } });
+  const backup = JSON.stringify(await app.finish(createBackup(store().session.saved)));
+  const restore = () => app.finish(restoreFile('backup.json', backup));
+  const stored = (): unknown => JSON.parse(localStorage.getItem('kubeglass.running-order')!);
+  localStorage.clear();
+  const { needsReload } = await restore();
+  expect(stored()).toMatchObject({ part: 'lecture', done: ['join'], slides: { lecture: { at: 15 } } });
+  expect(needsReload).toBe(true);
+
+  place.setState({ part: 'recap' });
+  await restore();
+  expect(stored()).toMatchObject({ part: 'recap' });
 });
