@@ -1,5 +1,5 @@
 import { EditorView } from '@codemirror/view';
-import { fireEvent, screen, waitFor, within } from '@testing-library/react';
+import { act, fireEvent, screen, waitFor, within } from '@testing-library/react';
 import { expect, test } from 'vitest';
 import { type App, openApp } from '../../../../tests/harness/app.tsx';
 import { click, find, press, region, shows } from '../../../../tests/harness/app/find.ts';
@@ -8,6 +8,8 @@ import { openTerminal, typeKeys } from '../../../../tests/harness/app/terminal.t
 import { folderEntry } from '../../../../tests/harness/folder-entry.ts';
 import { createBackup } from '../../../app/shell/sessions/backup-file.ts';
 import { store } from '../../../app/state/index.ts';
+import { ownFiles, replaceFiles } from '../page/editor/files.ts';
+import { yamlPanel } from '../page/open.ts';
 import { openImport } from '../page/open-import.ts';
 import { core, deployment, job, joined, service } from './manifests.ts';
 
@@ -39,8 +41,19 @@ async function open(yaml?: string): Promise<App> {
   return app;
 }
 
-const everythingStored = async (app: App): Promise<string> =>
-  JSON.stringify([localStorage, sessionStorage, history.state, await app.finish(createBackup(store().session.saved))]);
+/** Everything that is stored, apart from the tab's own copy of the editor's text. */
+async function everythingStored(app: App): Promise<string> {
+  const inTab = Object.entries(sessionStorage).filter(([key]) => key !== 'kubeglass.own-yaml.typed');
+  return JSON.stringify([localStorage, inTab, history.state, await app.finish(createBackup(store().session.saved))]);
+}
+
+const asksBeforeClosing = (): boolean => !dispatchEvent(new Event('beforeunload', { cancelable: true }));
+
+async function reopen(app: App, where: 'same tab' | 'new tab'): Promise<void> {
+  await app.revisit('', where);
+  if (!document.querySelector('.own-yaml')) yamlPanel.setState('open');
+  await find('textbox', 'Your YAML');
+}
 
 test('a pasted mistake leads the verdict on its line, and Run again tests the fix and keeps a changed cluster', async () => {
   const app = await open(joined(deployment('resources:\nrequests: {cpu: 1}'), service));
@@ -73,7 +86,7 @@ test('a run replaces the session of an unchanged one', async () => {
   expect((await app.finish(createBackup(store().session.saved))).sessions).toHaveLength(1);
 });
 
-test("a Secret's value stays in memory, and a reload says so and keeps the rejection", async () => {
+test("a Secret's value stays in its tab, and another tab says so and keeps the rejection", async () => {
   const app = await open(
     joined(core('Secret', 'login', 'data: {pw: hunter2-x} # mine'), deployment('args: [hunter2-x]')),
   );
@@ -82,12 +95,76 @@ test("a Secret's value stays in memory, and a reload says so and keeps the rejec
   replace('-x}', '-x');
   await shows('Not saved');
   expect(await everythingStored(app)).toMatch(/^(?!.*hunter2).*placeholder-not-base64/);
-  await app.reload('');
+  await reopen(app, 'new tab');
   await leadsWith('The Secret login was rejected.');
   await shows(/Secret values were replaced.*Your last text wasn't saved/);
-  expect(marked('bad')).toEqual(['pw: placeholder-not-base64']);
+  expect(marked('bad')).toEqual(['data: {pw: placeholder-not-base64} # mine']);
   await press('Close the editor');
   await shows('The Secret login was rejected.Back to your YAML');
+});
+
+const WITH_SECRET = `# Mine\n${joined(core('Secret', 'login', 'stringData: {pw: hunter2-x} # why'), deployment())}`;
+
+test('a reload keeps a text with a Secret exactly, and another tab gets it with a placeholder', async () => {
+  const app = await open(WITH_SECRET);
+  await leadsWith('Your pod is Ready.');
+  expect(asksBeforeClosing()).toBe(false);
+  await reopen(app, 'same tab');
+  expect(text()).toBe(WITH_SECRET);
+  expect(await leadsWith('Your pod is Ready.')).not.toHaveTextContent('The text has changed');
+  expect(document.querySelector('.own-yaml__note')).toBeNull();
+  expect(await everythingStored(app)).not.toContain('hunter2');
+  await reopen(app, 'new tab');
+  expect(text()).toBe(WITH_SECRET.replace('hunter2-x', 'placeholder'));
+});
+
+test('an invalid text with a Secret survives a reload, and the page asks before it closes until the text is valid', async () => {
+  const app = await open(WITH_SECRET);
+  await leadsWith('Your pod is Ready.');
+  replace('acme/web:1', 'acme/web:1\n          ports: [');
+  const typed = text();
+  expect(asksBeforeClosing()).toBe(true);
+  await reopen(app, 'same tab');
+  expect(text()).toBe(typed);
+  await shows('Not saved for your next visit');
+  expect(await everythingStored(app)).not.toContain('hunter2');
+  expect(asksBeforeClosing()).toBe(true);
+  replace('ports: [', 'ports: []');
+  expect(asksBeforeClosing()).toBe(false);
+});
+
+test('an invalid text without a Secret is saved for the next visit', async () => {
+  const typed = `# Mine\n${deployment('ports: [')}`;
+  const app = await open(typed);
+  await leadsWith("can't be read");
+  expect(asksBeforeClosing()).toBe(false);
+  await reopen(app, 'new tab');
+  expect(text()).toBe(typed);
+  expect(document.querySelector('.own-yaml__note')).toBeNull();
+});
+
+test('a text that is too large to save survives a reload, and the page asks before it closes, also without the editor', async () => {
+  const app = await open();
+  const files = [{ path: 'app.yaml', text: `# ${'x'.repeat(1_000_000)}` }];
+  act(() => replaceFiles({ files }));
+  await app.revisit('', 'same tab');
+  expect(ownFiles.getState().files[0].text.length).toBe(files[0].text.length);
+  act(() => yamlPanel.setState(undefined));
+  expect(asksBeforeClosing()).toBe(true);
+});
+
+test("a reloaded tab keeps its own text, and makes another tab's an earlier draft before it overwrites that", async () => {
+  const app = await open(service);
+  await app.wait(1_000);
+  localStorage.setItem('kubeglass.own-yaml', '# Theirs');
+  await reopen(app, 'same tab');
+  expect(text()).toBe(service);
+  replace('80', '81');
+  await app.wait(1_000);
+  replace('81', '82');
+  await app.wait(1_000);
+  const earlier = Object.entries(localStorage).filter(([key]) => key.includes('earlier'));
+  expect(earlier.map(([, value]) => value)).toEqual(['# Theirs']);
 });
 
 test('a corrected file cures the running cluster, and an immutable field leads to a fresh one', async () => {
@@ -170,7 +247,7 @@ test('the examples do what their names say, and their files are linked to the pi
 });
 
 test("a kustomization shows its output read-only, and Undo brings back text that couldn't be saved", async () => {
-  const app = await open('kind: [');
+  const app = await open('data: [');
   await shows('still shows the previous cluster', await leadsWith("can't be read"));
   const kustomization = 'resources: [web.yaml]\nnamePrefix: a-\nsecretGenerator: [{name: s, literals: [pw=hunter2]}]';
   await app.finish(openImport([folderEntry('k8s', { 'kustomization.yaml': kustomization, 'web.yaml': deployment() })]));
@@ -180,7 +257,7 @@ test("a kustomization shows its output read-only, and Undo brings back text that
   await app.wait(1_000);
   expect(await everythingStored(app)).not.toMatch(/hunter2|aHVudGVy/);
   await press('Undo', document.querySelector<HTMLElement>('.notices')!);
-  await waitFor(() => expect(text()).toBe('kind: ['));
+  await waitFor(() => expect(text()).toBe('data: ['));
 });
 
 test('a failure that Kubeglass may have caused offers a stand-in, and the drill gets only stand-ins', async () => {

@@ -21,6 +21,7 @@ export const SECRET_TEXT = /kind\W{1,9}secret|stringData|type\W{1,9}Opaque/i;
 /** The fields that identify something. A value that is part of one is public anyway. */
 const IDENTIFIER = /^(apiVersion|kind|name|namespace|image|key|host|mountPath|app|\w+Name|\w*[tT]ype|\w+Policy)$/;
 
+const WORD = /[^\s"'=:@;,&]+/g;
 const BEFORE_PASSWORD = /(pass(word|wd|phrase)?|pwd|secret|token|[_-]key|pin)["'=:\s]+$/i;
 
 /** A short value also occurs by chance, so it's replaced only as a whole word where a password belongs. */
@@ -28,7 +29,7 @@ function shortReplacerOf(values: readonly string[]): Replace {
   const short = new Set(values.filter((one) => one.length < MIN_COPY_LENGTH && !/^(true|false|yes|no|.)$/.test(one)));
   return (text, label) => {
     if (short.has(text) && BEFORE_PASSWORD.test(`${label} `)) return PLACEHOLDER;
-    return text.replace(/[^\s"'=:@;,&]+/g, (word, at: number) => {
+    return text.replace(WORD, (word, at: number) => {
       if (!short.has(word)) return word;
       const isInUrl = text[at - 1] === ':' && text[at + word.length] === '@';
       return isInUrl || BEFORE_PASSWORD.test(text.slice(Math.max(0, at - 40), at)) ? PLACEHOLDER : word;
@@ -47,8 +48,8 @@ const publicNamesOf = (documents: readonly unknown[]): string[] => [
 export interface SecretHider {
   /** Replaces the Secret values and their copies in a parsed document, in place. */
   (document: unknown): void;
-  /** Whether a text, such as a comment, has one of the values. */
-  readonly isIn: (text: string) => boolean;
+  /** Replaces the copies in a text. In a Secret's own comments, a short value or a public name is a copy too. */
+  readonly inText: (text: string, isInSecret?: boolean) => string;
 }
 
 /** Collects the Secret values of all files, including those of documents that are invalid or can't be parsed. */
@@ -77,5 +78,9 @@ export function secretHiderFor(files: readonly ImportFile[]): SecretHider {
         if (typeof value === 'number' && elsewhere(String(value), key) === PLACEHOLDER) map[key] = 0;
     }
   };
-  return Object.assign(hide, { isIn: (text: string) => inSettings(text, '') !== text });
+  const [anywhere, words] = [replacerOf(values), new Set(values)];
+  const inSecret: Replace = (text) => anywhere(text, '').replace(WORD, (one) => (words.has(one) ? PLACEHOLDER : one));
+  return Object.assign(hide, {
+    inText: (text: string, isInSecret = false) => (isInSecret ? inSecret : inSettings)(text, ''),
+  });
 }

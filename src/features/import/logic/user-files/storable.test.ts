@@ -61,12 +61,87 @@ test.each([
   expect(JSON.stringify(plan(files))).not.toMatch(LEAK);
 });
 
-test('only a file that had a Secret loses its comments', () => {
-  const commented = `# Notes\n${service}`;
-  const disabled = secret(`data: {pw: ${ENCODED}}`).replace(/^/gm, '# ');
-  const [plain, ...others] = storableFiles(filesOf(commented, joined(commented, secret('')), service + disabled))!;
-  expect(plain).toEqual({ path: '0.yaml', text: commented });
-  expect(others).toMatchObject([0, 1].map(() => ({ isRedacted: true, text: expect.not.stringContaining('#') })));
+const HIDDEN = 'cGxhY2Vob2xkZXI=';
+const LIST = 'apiVersion: v1\nkind: List\nitems:\n';
+const lastApplied = (value: string): string =>
+  `  annotations:\n    kubectl.kubernetes.io/last-applied-configuration: |\n      ${value}\n`;
+
+/** `«a»b»` stands for a text that is typed as `a` and stored as `b`. Without `b`, it's stored as `placeholder`. */
+const MARK = /«([^»]*)»(?:([^«»\n]*)»)?/g;
+const login = secret(`stringData: {pw: «${VALUE}»}`);
+
+test.each<[string, string]>([
+  [
+    'comments',
+    `# Notes\n${service}--- # Next\n# Source: a/b.yaml\n${secret(`data: # mine\n  pw:   «${ENCODED}»${HIDDEN}» # TODO: rotate it\n`)}`,
+  ],
+  ['quotes', secret(`stringData:\n  a: '«${VALUE}»'\n  b: "«x\\ty»"\n  c: «it's»\n  d: «1234»0»\n  e:`)],
+  ['a flow map', secret(`data: { a: «${ENCODED}»${HIDDEN}» ,b: "«YQ==»${HIDDEN}»" }`)],
+  [
+    'block scalars',
+    secret(`stringData:\n  a: |- # key\n    «one\n\n    ${VALUE}»\n\n  # next\n  b: >\n    «x\n    y»`),
+  ],
+  ['an anchor', secret(`stringData: {a: &a «${VALUE}», b: *a, c: !!str «123»}`)],
+  ['an alias of a name', `kind: Secret\nmetadata: {name: &n app}\nstringData: {user: «*n»}`],
+  ['a repeated key', joined(secret('stringData:\n  pw: «old»\n  pw: «new»'), `${service}spec: {}\n`)],
+  ['a value in a key', secret(`stringData: {pw=«${VALUE}»}`)],
+  ['a List', `${LIST}- kind: Secret\n  stringData: {pw: «${VALUE}»}\n- kind: Pod\n  # replicas: 3\n  spec: {}\n`],
+  ['JSON', `\ufeff{"kind": "Secret",\n\t"stringData": {"pw": "«${VALUE}»"}} {"kind": "Pod", "a": "«${VALUE}»"}`],
+  ['objects without a separator', `${service}# One\n${login}# Two\n${service}`],
+  ['the end of a document', `${login}... # «${VALUE}»\n`],
+  [
+    'its last-applied annotation',
+    `kind: Secret\nmetadata:\n${lastApplied('«{"apiVersion":"v1","data":{"a":"b2xk"}}»')}`,
+  ],
+  [
+    'a copy in an annotation',
+    joined(login, `kind: Pod\nmetadata:\n${lastApplied(`{"env":[{"value":"«${VALUE}»"}]}`)}`),
+  ],
+  ['copies in comments', `# «${VALUE}»\n--- # «${ENCODED}»\n${login}---\n${deployment(`args: [a] # -p «${VALUE}»`)}`],
+  ['a short value in a comment', secret(`data:\n  pw: «cm9vdA==»${HIDDEN}» # that is «root» in base64`)],
+  [
+    'copies in a script',
+    joined(login, core('ConfigMap', 'a', `data:\n  a: > # sh\n    x  # y\n\n    «${VALUE}»\n    z`)),
+  ],
+  ['a copy in a URL', joined(login, deployment(`env: [{name: A, value: 'db://it''s:«${VALUE}»@db'}]`))],
+  [
+    'disabled values',
+    secret('data:\n  # a: «b2xk»\n  # password: «a b c» # old\n  # c: |\n  #   «x y»\n  #   «z»\n  # The end'),
+  ],
+  ['a disabled Secret', service + secret(`data: {a: «${ENCODED}», b: «"x, y"»}`).replace(/^/gm, '# ')],
+])('only the Secret values change in a file with %s', (_, marked) => {
+  for (const lineEnd of ['\n', '\r\n']) {
+    const text = marked.replace(MARK, '$1').replaceAll('\n', lineEnd);
+    const hidden = marked.replace(MARK, (_all, _typed, by = 'placeholder') => by).replaceAll('\n', lineEnd);
+    const stored = storableFiles(filesOf(text, `# Notes\n${service}`))!;
+    expect(stored).toEqual([
+      { path: '0.yaml', text: hidden, isRedacted: true },
+      { path: '1.yaml', text: `# Notes\n${service}` },
+    ]);
+    expect(storableFiles(stored)).toEqual(stored);
+  }
+});
+
+test.each([
+  `# Mine\n${deployment('envFrom: [{secretRef: {name: login}}]\nports: [')}`,
+  joined(core('ConfigMap', 'a', 'data: {a: b}'), `${service}\tx`),
+  'ports: [',
+  'replicas: 3',
+])("the invalid text %j can't hold a Secret, and is stored as it is", (text) => {
+  expect(storableFiles(filesOf(text, service))).toEqual(filesOf(text, service));
+});
+
+test.each([
+  joined(secret(`data: {pw: ${ENCODED}}`), `${copies}ports: [`),
+  core('Secrte', 'a', `data: {pw: ${ENCODED}`),
+  `${service}--- {kind: Secret, pw: ${VALUE}}`,
+  `${service}...\n${secret(`data: {pw: ${ENCODED}}`).replace(/^/gm, ' ')}`,
+  `{"kind": "Pod",} {"data": {"a": "${ENCODED}"}}`,
+  `password: ${VALUE}`,
+  `kind: Config\nusers: [{user: {token: ${VALUE}}}]`,
+  `kubectl create secret generic a --from-literal=a=${VALUE}`,
+])("the invalid text %j may hold a Secret, and isn't stored", (text) => {
+  expect(storableFiles(filesOf(text))).toBeUndefined();
 });
 
 test("rewriting a file doesn't change the type of a value", () => {

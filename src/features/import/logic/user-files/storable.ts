@@ -1,60 +1,46 @@
-import { dump } from 'js-yaml';
+import { mentionsSecret } from '../../../../protocol/commands/secret-commands.ts';
 import { isMap } from '../../../../simulation/apimachinery/managed-fields/merge-type.ts';
 import type { Decoded } from '../../../../simulation/components/kubectl/manifest/decode.ts';
-import { noBreakKeyIn } from '../../../../yaml/index.ts';
+import { noBreakKeyIn, YamlError } from '../../../../yaml/index.ts';
 import { decodeAll } from '../read.ts';
 import type { ImportFile } from '../types.ts';
-import { SECRET_TEXT, type SecretHider, secretHiderFor } from './hide-secrets.ts';
-import { isSecretLike } from './secret-values.ts';
-import { mapsIn } from './walk.ts';
+import { SECRET_TEXT, secretHiderFor } from './hide-secrets.ts';
+import { redact } from './redact.ts';
 
 export interface StorableFile extends ImportFile {
-  /** Whether its Secret values were replaced, and its comments dropped. */
+  /** Whether its Secret values were replaced. */
   readonly isRedacted?: boolean;
 }
 
-type Parsed = Extract<Decoded, { value: unknown }>;
-
 /** In anything but a Kubernetes object, such as a fragment or a kubeconfig, a secret can't be told from the rest. */
-function isObject(decoded: Decoded): decoded is Parsed {
+function isObject(decoded: Decoded): boolean {
   if ('error' in decoded || noBreakKeyIn(decoded.document, decoded.value)) return false;
   const { value } = decoded;
   return value === null || (isMap(value) && typeof value.kind === 'string' && value.kind !== 'Config');
 }
 
-function redact({ path, text }: ImportFile, documents: readonly Parsed[], hide: SecretHider): StorableFile {
-  const parts = documents.map(({ document, value }) => {
-    const before = JSON.stringify(value);
-    hide(value);
-    // A comment or a repeated key can hold a value that parsing drops.
-    const isPrivate = JSON.stringify(value) !== before || mapsIn(value).some(isSecretLike) || hide.isIn(document.text);
-    return { ...document, value, isPrivate };
-  });
-  const comments = text.match(/#.*/g)?.join('\n') ?? '';
-  if (
-    !parts.some(({ isPrivate }) => isPrivate) &&
-    !SECRET_TEXT.test(comments) &&
-    !hide.isIn(comments) &&
-    !/^\.\.\./m.test(text)
-  )
-    return { path, text };
-  const written = parts
-    .filter(({ value }) => value !== null)
-    .map((part, at, all) => {
-      const separator = at === 0 || all[at - 1].index === part.index ? '' : '---\n';
-      const isRewritten = part.isPrivate || /#|^\.\.\./m.test(part.text);
-      return separator + (isRewritten ? dump(part.value, { lineWidth: -1, noRefs: true }) : `${part.text.trimEnd()}\n`);
-    });
-  return { path, text: written.join(''), isRedacted: true };
-}
+/** Without a `kind`, any sign of a credential counts. With one, `data` does, unless it's a ConfigMap's. */
+const mayHoldSecret = (part: string): boolean =>
+  SECRET_TEXT.test(part) ||
+  mentionsSecret(part) ||
+  (/\bkind"?: *["']?(?!Config\b)\w/.test(part)
+    ? part.split(/(?<![\w/-])data["']?\s*:/i).length > part.split(/kind\W+ConfigMap/).length
+    : /secret|data|pass|pw|token|key|cert|auth|:\S{1,200}@/i.test(part.replace(/#.*/g, '')));
 
 /**
- * The files without their Secret values and the copies of those. A file that had any also loses its comments. Returns
- * undefined unless every document parses as an object, because the other files could have copies of its values.
+ * The files with their Secret values and the copies of those replaced in place. If a document isn't a valid object, the
+ * values and copies can't be found, so this returns the files as they are, or undefined if any may hold a Secret.
  */
-export function storableFiles(files: readonly ImportFile[]): StorableFile[] | undefined {
+export function storableFiles(files: readonly StorableFile[]): StorableFile[] | undefined {
   const documents = files.map(({ text }) => decodeAll(text));
-  if (!documents.every((ofFile) => ofFile.every(isObject))) return undefined;
-  const hide = secretHiderFor(files);
-  return files.map((file, index) => redact(file, documents[index], hide));
+  try {
+    const hide = documents.flat().every(isObject) && secretHiderFor(files);
+    if (hide) return files.map((file, index) => withText(file, redact(file.text, documents[index], hide)));
+  } catch (error) {
+    if (!(error instanceof YamlError)) throw error;
+  }
+  return files.some(({ text }) => text.split(/^---/m).some(mayHoldSecret)) ? undefined : [...files];
 }
+
+const withText = (file: StorableFile, text: string): StorableFile =>
+  text === file.text ? file : { ...file, text, isRedacted: true };

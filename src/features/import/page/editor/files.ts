@@ -1,18 +1,20 @@
-// The editor's files. Their text stays in memory, and `draft` gets only a copy without Secret values.
+// The editor's files. Only this tab stores their exact text, and `draft` gets a copy without Secret values.
 import { createStore } from 'zustand/vanilla';
 import { translate } from '../../../../app/i18n/index.ts';
 import { Draft } from '../../../../app/state/storage/draft.ts';
 import { keep, kept, store } from '../../../../app/state/index.ts';
+import { unsavedWork } from '../../../../app/state/storage/stored-work.ts';
 import type { FileSource } from '../../../../app/ui/dropped-files.ts';
 import { memoized } from '../../../../protocol/collections.ts';
 import { excessOf } from '../../../../protocol/index.ts';
+import { fnv1a32 } from '../../../../simulation/apimachinery/hash.ts';
 import { type ImportFile, isRendered } from '../../logic/types.ts';
 import { type OutlineEntry, outlineOf } from '../../logic/user-files/outline.ts';
 import { type StorableFile, storableFiles } from '../../logic/user-files/storable.ts';
 import type { Skipped } from '../read-input.ts';
 import { bundleOf, filesIn } from './bundle.ts';
 
-/** A longer file runs, but isn't shown or stored, because parsing it would block the page. In characters. */
+/** A longer file runs, but isn't shown or saved, because parsing it would block the page. In characters. */
 export const MAX_SHOWN_LENGTH = 1_000_000;
 const SAVE_AFTER_MS = 400;
 
@@ -30,10 +32,16 @@ export interface OwnFiles {
 
 export const draft = new Draft('kubeglass.own-yaml', '', (notice) => store().tell(notice), 'app.yaml');
 
-export const ownFiles = createStore<OwnFiles>()(() => ({
-  files: filesIn(draft.text),
-  unsaved: kept('kubeglass.own-yaml.behind') === undefined ? undefined : 'lost',
-}));
+export const ownFiles = createStore<OwnFiles>()(() => {
+  try {
+    return JSON.parse(kept('kubeglass.own-yaml.typed', 'tab') ?? '') as OwnFiles;
+  } catch {
+    return {
+      files: filesIn(draft.text),
+      unsaved: kept('kubeglass.own-yaml.behind') === undefined ? undefined : 'lost',
+    };
+  }
+});
 
 export const isShowable = memoized(({ text }: ImportFile) => text.length <= MAX_SHOWN_LENGTH && !excessOf(text));
 const outlineOfFile = memoized((file: ImportFile) => (isShowable(file) ? outlineOf(file) : []));
@@ -42,7 +50,7 @@ export const outlineOfAll = memoized((files: readonly ImportFile[]): OutlineEntr
 const isLarge = (files: readonly ImportFile[]): boolean =>
   !files.every(isShowable) || files.reduce((sum, { text }) => sum + text.length, 0) > MAX_SHOWN_LENGTH;
 
-/** The files without Secret values. Undefined if they don't parse or are too large. */
+/** The files without Secret values. Undefined if they're too large, or are invalid and may hold a Secret. */
 export const withoutSecrets = memoized((files: readonly ImportFile[]) =>
   isLarge(files) ? undefined : storableFiles(files),
 );
@@ -71,12 +79,27 @@ export function saveFiles(): void {
   if (saving === undefined) return;
   clearTimeout(saving);
   saving = undefined;
-  const { files } = ownFiles.getState();
+  const { files, active } = ownFiles.getState();
   const storable = withoutSecrets(files);
+  const unsaved = storable ? undefined : isLarge(files) ? 'large' : 'invalid';
+  // After a reload, the draft can be another tab's text, which this tab never showed.
+  const isOwn = [undefined, String(fnv1a32(draft.text))].includes(kept('kubeglass.own-yaml.seen', 'tab'));
+  if (!isOwn && draft.isWork) draft.addEarlier(draft.text);
   if (storable) draft.edit(bundleOf(storable));
+  const typed = isBlank({ files }) ? undefined : JSON.stringify({ files, active, unsaved });
+  if (!keep('kubeglass.own-yaml.typed', typed, 'tab')) keep('kubeglass.own-yaml.typed', undefined, 'tab');
+  keep('kubeglass.own-yaml.seen', String(fnv1a32(draft.text)), 'tab');
   keep('kubeglass.own-yaml.behind', storable ? undefined : '');
-  ownFiles.setState({ unsaved: storable ? undefined : isLarge(files) ? 'large' : 'invalid' });
+  ownFiles.setState({ unsaved });
 }
+
+// This outlasts the editor, because its text does.
+addEventListener('beforeunload', (event) => {
+  saveFiles();
+  const { unsaved } = ownFiles.getState();
+  if (unsaved === 'invalid' || unsaved === 'large' || 'kubeglass.own-yaml' in unsavedWork.getState())
+    event.preventDefault();
+});
 
 export function changeFiles(changes: Partial<OwnFiles>): void {
   ownFiles.setState(changes);

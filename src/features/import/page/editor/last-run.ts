@@ -7,7 +7,7 @@ import type { Checked } from '../../logic/check/test-fix.ts';
 import type { ImportFile, ImportSummary } from '../../logic/types.ts';
 import type { Choices } from '../choices.ts';
 import { bundleOf } from './bundle.ts';
-import { draft, ownFiles, withoutSecrets } from './files.ts';
+import { ownFiles, withoutSecrets } from './files.ts';
 
 const KEY = 'kubeglass.own-yaml.run';
 /** A record of another version is ignored. Running the files again makes a new one. */
@@ -43,14 +43,16 @@ export function importIdOf(session: SessionFile): number | undefined {
 }
 
 export function keepRun({ files, summary, checked: _, ...run }: Run): void {
-  const storable = withoutSecrets(files);
   // The error of a chart or a kustomization can quote its values.
   const problems = summary.problems.map((one) =>
     one.object || one.line || isNote(one) ? one : { ...one, message: '' },
   );
-  const textId = storable && fnv1a32(bundleOf(storable));
-  const text = JSON.stringify({ ...run, version: VERSION, summary: { ...summary, problems }, textId });
-  for (const scope of ['tab', 'local'] as const) if (!keep(KEY, text, scope)) keep(KEY, undefined, scope);
+  for (const scope of ['tab', 'local'] as const) {
+    const stored = scope === 'tab' ? files : withoutSecrets(files);
+    const textId = stored && fnv1a32(bundleOf(stored));
+    const text = JSON.stringify({ ...run, version: VERSION, summary: { ...summary, problems }, textId });
+    if (!keep(KEY, text, scope)) keep(KEY, undefined, scope);
+  }
 }
 
 /** Call this before the files are edited. */
@@ -58,9 +60,8 @@ export function storedRun(): Run | undefined {
   try {
     const { version, textId, ...run } = JSON.parse(kept(KEY, 'tab') ?? kept(KEY) ?? '') as Run &
       Record<'version' | 'textId', unknown>;
-    return version === VERSION
-      ? { ...run, files: textId === fnv1a32(draft.text) ? ownFiles.getState().files : [] }
-      : undefined;
+    const { files } = ownFiles.getState();
+    return version === VERSION ? { ...run, files: textId === fnv1a32(bundleOf(files)) ? files : [] } : undefined;
   } catch {
     return undefined;
   }

@@ -14,7 +14,7 @@ export const ownYaml = {
   showText: 'Show more of the text',
   showVerdict: 'Show the whole verdict',
   privacy:
-    'Your files run in a new simulated cluster, and nothing leaves your browser. This editor saves your text without the values of its Secret objects, and without the comments in those files. Other passwords, and what you type in the terminal, are saved as they are.',
+    'Your files run in a new simulated cluster, and nothing leaves your browser. This tab keeps your exact text. The copy that is saved for your next visit has placeholders for the values of its Secret objects. Other passwords, and what you type in the terminal, are saved as they are.',
   otherSources: 'Helm values, or a copy of a running cluster',
   replaced: "The editor's text was replaced.",
   unwrapped: {
@@ -55,12 +55,12 @@ export const ownYaml = {
     tooLarge: 'This file is too large to show.',
     rendered:
       'This is rendered output, so it is read-only. To change it, edit your original files and open them again.',
-    redacted:
-      'This is the saved copy. Secret values were replaced with placeholders, and the comments in those files were removed.',
+    redacted: 'This is the saved copy. Secret values were replaced with placeholders.',
     restore: 'The Secret values in this file are placeholders. Put yours back before you apply it.',
-    invalid: "Not saved until it's valid Kubernetes YAML, in case it holds a Secret. Copy it before you leave.",
-    large: 'Not saved: the files are over 1 MB.',
-    lost: "Your last text wasn't saved, because it was invalid or over 1 MB.",
+    invalid:
+      "Not saved for your next visit: the text isn't valid Kubernetes YAML and may hold a Secret. Fix it or copy it before you close this tab.",
+    large: 'Not saved for your next visit: the files are over 1 MB. Download them before you close this tab.',
+    lost: "Your last text wasn't saved, because it was over 1 MB, or was invalid and may have held a Secret.",
   },
   verdict: 'Verdict',
   starting: 'Starting a fresh cluster…',
