@@ -23,6 +23,8 @@ import { type Release, releaseOf } from '../../../simulation/versions/index.ts';
 import { admit } from './admit.ts';
 import { adaptToControllers, definitionsFor } from './app/controllers.ts';
 import { appSetup, type Setup, withUsers } from './app/plan.ts';
+import { withPlanned } from './app/stand-ins.ts';
+import { idOf } from './app/workloads.ts';
 import { forCreation, simulatePodSpecs } from './clean.ts';
 import { type Manifests, manifestsIn } from './files.ts';
 import { nodesOfShape } from './node-pools.ts';
@@ -149,7 +151,11 @@ function planObjects(
   const setup = asApp
     ? appSetup(topologyOf(nodes, false), { ...asApp, images, ...choices, startupSeconds })
     : plainSetup(inventory, nodes, standIns ? { type: 'stand-in', images, startupSeconds } : undefined);
+  const planned = setup.commands.flatMap((one) => (one.type === 'behavior' ? one.behaviors : []));
+  const ids = new Set<string | undefined>(objects.map(idOf));
+  const behaviors = options.behaviors?.flatMap((own) => (ids.has(own.workload) ? withPlanned(own, planned) : []));
   const commands: SimulationCommand[] = [...setup.commands, { type: 'import', manifest }];
+  if (behaviors?.length) commands.splice(-1, 0, { type: 'behavior', behaviors });
   const session = {
     ...freshSession('1', onVersion(setup.topology, version.kubernetesVersion)),
     commands: commands.map((command) => ({ atUs: SETTLED_US, command })),

@@ -2,6 +2,7 @@ import type { Fix, Mistake, Side } from '../../../diagnosis/model.ts';
 import type { FieldPath } from '../../../diagnosis/spec/references.ts';
 import type { ImportProblem, ObjectName } from '../../../protocol/commands/import.ts';
 import type { ImageProblem } from '../../../diagnosis/signs/images.ts';
+import type { Behavior } from '../../../protocol/behaviors/behavior.ts';
 import type { KubernetesVersion } from '../../../protocol/index.ts';
 import type { SessionFile } from '../../../protocol/sessions/session-file.ts';
 
@@ -62,6 +63,8 @@ export interface ImportOptions {
   readonly hidesAllCopies?: boolean;
   /** With `runsApp`, known images that run as stand-ins anyway. */
   readonly chosenStandIns?: readonly string[];
+  /** The behaviors that the user saved in earlier runs, the latest last. Only those of the files' workloads apply. */
+  readonly behaviors?: readonly Behavior[];
   /** Whether the images run as stand-ins. Default: true. */
   readonly standIns?: boolean;
   /** How long a stand-in takes to pass its probes. Default: `DEFAULT_STARTUP_SECONDS`. */

@@ -19,6 +19,7 @@ export interface Choices extends Readonly<Record<keyof ClusterShape | 'startup',
   readonly standIns?: boolean;
   readonly chosenStandIns?: readonly string[];
   readonly without?: ImportOptions['without'];
+  readonly behaviors?: ImportOptions['behaviors'];
   readonly kustomization?: string;
   readonly otherFiles?: boolean;
 }

@@ -9,6 +9,7 @@ import { folderEntry } from '../../../../tests/harness/folder-entry.ts';
 import { createBackup } from '../../../app/shell/sessions/backup-file.ts';
 import { store } from '../../../app/state/index.ts';
 import { ownFiles, replaceFiles } from '../page/editor/files.ts';
+import { runState } from '../page/editor/run.ts';
 import { yamlPanel } from '../page/open.ts';
 import { openImport } from '../page/open-import.ts';
 import { core, deployment, job, joined, service } from './manifests.ts';
@@ -165,6 +166,30 @@ test("a reloaded tab keeps its own text, and makes another tab's an earlier draf
   await app.wait(1_000);
   const earlier = Object.entries(localStorage).filter(([key]) => key.includes('earlier'));
   expect(earlier.map(([, value]) => value)).toEqual(['# Theirs']);
+});
+
+test('Run again keeps a call that was added by hand, and takes the rest of the behavior from the files', async () => {
+  const app = await open(joined(deployment('ports: [{containerPort: 80}]'), service));
+  await leadsWith('Your pod is Ready.');
+  const inForce = (): unknown =>
+    store()
+      .session.file.commands.flatMap(({ command }) => (command.type === 'behavior' ? command.behaviors : []))
+      .at(-1);
+  const own = { workload: 'default/web', image: 'acme/web', calls: [{ address: 'http://cart' }] };
+  await app.command({ type: 'behavior', behaviors: [{ ...own, port: 80 }] });
+  replace('containerPort: 80', 'containerPort: 81');
+  replace('port: 80', 'port: 81');
+  for (const _ of [1, 2]) {
+    const before = runState.getState().last;
+    await press('Run again');
+    await waitFor(() => expect(runState.getState().last).not.toBe(before));
+    expect(inForce()).toEqual({ ...own, port: 81 });
+    await shows('cart', await region('Verdict'));
+    await reopen(app, 'same tab');
+  }
+  await paste(job('[date]'));
+  await leadsWith('The Job count finished successfully.');
+  expect(inForce()).toBeUndefined();
 });
 
 test('a corrected file cures the running cluster, and an immutable field leads to a fresh one', async () => {

@@ -1,5 +1,6 @@
 import type { Container } from 'kubernetes-types/core/v1.d.ts';
 import { type Behavior, behavior as schema } from '../../../../protocol/behaviors/behavior.ts';
+import { callsOf } from '../../../../protocol/behaviors/behavior-fields.ts';
 import { MAX_CALLS } from '../../../../protocol/behaviors/stand-in.ts';
 import { isKind } from '../../../../simulation/cluster/commands/import-objects.ts';
 import { repositoryOf } from '../../../../simulation/userland/images/contents.ts';
@@ -49,6 +50,14 @@ interface StandInPlan {
   readonly calls: GuessedCall[];
   /** The Services that any server's settings name, as `namespace/name`. */
   readonly called: Set<string>;
+}
+
+/** A behavior that the user saved in an earlier run, with the port and the guessed calls of the present files. */
+export function withPlanned(own: Behavior, all: readonly Behavior[]): Behavior {
+  const planned = all.find(({ workload, image }) => workload === own.workload && image === own.image) ?? {};
+  const calls = callsOf(own).filter(({ guessedFrom }) => guessedFrom === undefined);
+  const guesses = callsOf(planned).filter((guess) => !calls.some(({ address }) => address === guess.address));
+  return { ...own, ...planned, calls: [...calls, ...guesses].slice(0, MAX_CALLS) };
 }
 
 /** Gives each workload's stand-ins a behavior. It names no tag, so that it still applies after a rollout. */

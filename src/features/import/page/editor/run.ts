@@ -165,7 +165,15 @@ export const writtenOptionsOf = (choices: Choices): ImportOptions => ({
   standIns: true,
   asWritten: true,
   runsApp: !choices.standIns,
+  behaviors: choices.behaviors,
 });
+
+/** The behaviors that the user saved in the open run, after those from the runs before it. */
+function savedBehaviors({ choices, commands }: Run): Choices['behaviors'] {
+  const later = store().session.file.commands.slice(commands);
+  const saved = later.flatMap(({ command }) => (command.type === 'behavior' && !command.off ? command.behaviors : []));
+  return [...(choices.behaviors ?? []), ...saved];
+}
 
 /**
  * Runs the editor's files, in place of a run that is still starting. With `drill`, they're imported as for
@@ -174,7 +182,8 @@ export const writtenOptionsOf = (choices: Choices): ImportOptions => ({
 export function runFiles(changes: Partial<Choices> = {}, drill?: () => void): void {
   cancelRun();
   saveFiles();
-  const [own, choices] = [ownFiles.getState(), { ...runState.getState().choices, ...changes }];
+  const [own, open] = [ownFiles.getState(), openRun()];
+  const choices = { ...runState.getState().choices, ...changes, ...(open && { behaviors: savedBehaviors(open) }) };
   runState.setState({ choices });
   if (isBlank(own)) return;
   const options = drill ? { ...optionsOf(choices), standIns: true, hidesAllCopies: true } : writtenOptionsOf(choices);
@@ -187,6 +196,6 @@ export function runFiles(changes: Partial<Choices> = {}, drill?: () => void): vo
   );
 }
 
-/** Runs files that have replaced the editor's. Of the choices for the previous ones, only the nodes stay. */
+/** Runs files that have replaced the editor's. Of the choices for the previous ones, only the nodes and behaviors stay. */
 export const runNewFiles = (): void =>
   runFiles({ without: [], chosenStandIns: [], standIns: undefined, kustomization: undefined, otherFiles: false });
