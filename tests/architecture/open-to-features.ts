@@ -20,6 +20,7 @@ export const openToFeatures: readonly string[] = [
   'app/state/hooks/',
   'app/state/queries/',
   'app/state/storage/',
+  'app/state/navigation/asked-question.ts',
   'app/state/navigation/cluster-visit.ts',
   'app/state/navigation/highlight.ts',
   'app/state/navigation/stage-view.ts',

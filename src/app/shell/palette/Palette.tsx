@@ -4,9 +4,9 @@ import { useEffect, useMemo, useState } from 'react';
 import { GlossaryDialog } from '../../guide/glossary/GlossaryDialog.tsx';
 import { messagesOf, translate, useLanguage, useTexts, type Language } from '../../i18n/index.ts';
 import { navigate, store, RECENT } from '../../state/index.ts';
+import { noteQuestion, takeQuestion } from '../../state/navigation/asked-question.ts';
 import { AboveDialogs } from '../../ui/above-dialogs.ts';
 import { Icon } from '../../ui/index.ts';
-import { noteQuestion } from './asked-question.ts';
 import type { Choice, PageActions } from './choice.ts';
 import { ChoiceText, NoAnswer } from './ChoiceText.tsx';
 import { useProblemChoices } from './cluster-problems.ts';
@@ -72,7 +72,7 @@ function SearchDialog({ actions, onClose, onDismiss, onTerm }: SearchDialogProps
         <Dialog.Content
           className="card card--floating palette"
           aria-describedby={undefined}
-          onOpenAutoFocus={() => setQuery(takeLetters())}
+          onOpenAutoFocus={() => setQuery(takeQuestion() + takeLetters())}
         >
           <Dialog.Title className="visually-hidden">{t('title')}</Dialog.Title>
           <Command label={t('title')} shouldFilter={false} loop value={marked} onValueChange={setMarked}>

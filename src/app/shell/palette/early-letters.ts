@@ -14,9 +14,6 @@ export function bufferTyping(): void {
   });
 }
 
-/** Sets the text that the next search field opens with. */
-export const typeAhead = (text: string): void => void (typed = text);
-
 /** Returns what was typed and stops collecting. */
 export function takeLetters(): string {
   unbind?.();

@@ -1,9 +1,9 @@
 import { useRef, useState } from 'react';
 import { contributedCode } from '../../feature-api/index.ts';
 import { useTexts } from '../../i18n/index.ts';
+import { takeQuestion } from '../../state/navigation/asked-question.ts';
 import { Button } from '../../ui/index.ts';
 import { lazy } from '../../ui/lazy.tsx';
-import { takeLetters } from '../palette/early-letters.ts';
 import { useScreen } from '../useScreen.ts';
 
 const AskResults = lazy(() => import('../palette/AskResults.tsx').then((module) => module.AskResults), {
@@ -13,7 +13,7 @@ const AskResults = lazy(() => import('../palette/AskResults.tsx').then((module) 
 /** The box at the top of Learn. Its results appear below it while the user types. */
 export function AskBox() {
   const { t } = useTexts('search');
-  const [query, setQuery] = useState(takeLetters);
+  const [query, setQuery] = useState(takeQuestion);
   const [isBrowsing, setBrowsing] = useState(false);
   const toggle = useRef<HTMLButtonElement>(null);
   const ask = (question: string): void => {

@@ -13,7 +13,7 @@ import { translate } from '../../../app/i18n/index.ts';
 import { withClusters, withSharedClusters } from '../../../app/state/activities/slide-clusters.ts';
 import { navigate, SCRIPTED, store, type Notice } from '../../../app/state/index.ts';
 import { closePane } from '../../../app/shell/column/panes.ts';
-import { askedQuestion } from '../../../app/shell/palette/asked-question.ts';
+import { askedQuestion } from '../../../app/state/navigation/asked-question.ts';
 import { noteMoment } from '../../../app/export/note-moment.ts';
 import { enterFullScreen, leaveFullScreen } from '../../../app/ui/index.ts';
 import { tidySlide } from '../logic/read.ts';

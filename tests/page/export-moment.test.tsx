@@ -1,16 +1,16 @@
 // jsdom can't draw, so the frames are blank. The browser tests look at real ones.
 import { act, waitFor, within } from '@testing-library/react';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { openApp, type App } from '../../../../tests/harness/app.tsx';
-import { captionShows, find, press, shows } from '../../../../tests/harness/app/find.ts';
-import { GifWriter } from '../../../app/export/gif.ts';
-import * as picture from '../../../app/export/picture.ts';
-import * as svg from '../../../app/export/svg/svg-of.ts';
-import * as typefaces from '../../../app/export/svg/typefaces.ts';
-import { store } from '../../../app/state/index.ts';
-import { takePictures } from '../../slides/page/handout/pictures.ts';
-import { FrameCanvas } from '../page/clip/frame-canvas.ts';
-import { recordClip } from '../page/clip/record.ts';
+import { openApp, type App } from '../harness/app.tsx';
+import { captionShows, find, press, shows } from '../harness/app/find.ts';
+import { GifWriter } from '../../src/app/export/gif.ts';
+import * as picture from '../../src/app/export/picture.ts';
+import * as svg from '../../src/app/export/svg/svg-of.ts';
+import * as typefaces from '../../src/app/export/svg/typefaces.ts';
+import { store } from '../../src/app/state/index.ts';
+import { takePictures } from '../../src/features/slides/page/handout/pictures.ts';
+import { FrameCanvas } from '../../src/features/share/page/clip/frame-canvas.ts';
+import { recordClip } from '../../src/features/share/page/clip/record.ts';
 
 const playback = () => store().playback.getState();
 const selected = (): string | undefined => document.querySelector('.account__steps [aria-pressed=true]')?.textContent;
