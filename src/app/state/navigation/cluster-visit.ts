@@ -74,7 +74,7 @@ async function leaveVisit(store: Store, { seed, place, before, after, paused }: 
   const previous = { place, session: sessions.getState()[before] ?? shop, wasPlaying: true };
   const goBack = async (): Promise<void> => {
     await returnToCluster(store, previous, { immediate: true, paused });
-    void whenArrived(store).then(() => workIn(session.wanted) === before && returns.getState()[seed]?.());
+    void whenArrived(store).then(() => (workIn(session.wanted) === before ? returns.getState()[seed]?.() : undefined));
   };
   if (workIn(session.wanted) === after) {
     sessions.setState({ [after]: session.wanted });
