@@ -25,6 +25,7 @@ import {
   workerPort,
   type Connect,
 } from './app/state/session/index.ts';
+import { keepWaitingCommands } from './app/state/commands/act.ts';
 import { warnAboutEviction } from './app/state/storage/eviction.ts';
 import { createAppStore, keep, kept } from './app/state/index.ts';
 import { createServerFeed, withServerFeed } from './app/state/activities/server-feed.ts';
@@ -70,7 +71,7 @@ const store = createAppStore({
   connectUnseen: connect,
   ...(served ? { attach: withFrameTiming(withServerFeed(toServer, feed), frameCallbacks), feed } : {}),
   // An embedded stage belongs to the page around it, not to the reader's own sessions.
-  saved: embed ? memorySessions() : browserSessions(),
+  saved: embed ? memorySessions() : browserSessions(window, kept('kubeglass.visited') !== undefined),
   embedded: embed !== undefined,
   named: sessionOf,
   admits: admitsSession,
@@ -101,6 +102,7 @@ const stopWaiting = store.playback.subscribe(({ ready }) => {
 openScripting(store);
 restWhenUnattended(store);
 warnAboutEviction(store);
+keepWaitingCommands(store);
 onFailedDownload(() =>
   store.tell({ tone: 'error', key: 'page-download-failed', params: {}, reloads: () => location.reload() }),
 );

@@ -7,6 +7,7 @@ import { faultsFor } from '../../src/app/kit/faults/index.ts';
 import { lastAction } from '../../src/app/state/queries/actions.ts';
 import type { FaultType } from '../../src/protocol/index.ts';
 import { openShop, statusOf } from '../harness/status.ts';
+import { replayed } from '../harness/wait.ts';
 
 async function open() {
   const cluster = await openShop();
@@ -142,7 +143,7 @@ test('a failed command is forgotten after one that works, and when its future is
   expect(await hasFailedAfter('kubectl get nonsense')).toBe(true);
   expect(await hasFailedAfter('pwd')).toBe(false);
   expect(await hasFailedAfter('kubectl get nonsense')).toBe(true);
-  await finish(store.branches.undo());
+  await finish(replayed(store.branches.undo()));
   expect(store.transcript.getState().failedUs).toBe(-1);
 });
 
@@ -150,7 +151,7 @@ test("the opening isn't shown for a shop that was rewound into its setup", async
   const { status, wait, store, finish } = await open();
   await wait(1);
   expect((await status()).headline.topic).toBe('opening');
-  await finish(store.branches.replayTo(store.session.file.commands[0]!.atUs + 100_000));
+  await finish(replayed(store.branches.replayTo(store.session.file.commands[0]!.atUs + 100_000)));
   await wait(0.01);
   expect((await status()).headline.topic).not.toBe('opening');
 });
@@ -161,7 +162,7 @@ test("Undo doesn't go back into a lesson's setup", async () => {
   const { seed, commands } = store.session.file;
   store.lesson.setState({ id: 'lesson', prepared: { seed, commands: commands.length } });
   store.countCommands();
-  await finish(store.branches.undo());
+  await finish(replayed(store.branches.undo()));
   expect(store.session.file.commands).toHaveLength(commands.length);
 });
 

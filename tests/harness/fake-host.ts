@@ -68,6 +68,7 @@ export class FakeHost implements HostPort {
     } else if (message.type === 'cancel' && this.replay?.keepsPast) {
       this.replay = undefined;
       this.sendProgress(true);
+      this.send({ type: 'abandoned', ending: 'canceled' });
     } else if (message.type === 'command') {
       const entry = { atUs: (this.nowUs += STEP_US), command: message.command };
       this.log.push(entry);

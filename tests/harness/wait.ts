@@ -1,3 +1,4 @@
+import type { Turn } from '../../src/app/state/commands/queue.ts';
 import type { KubeObject } from '../../src/simulation/apimachinery/meta.ts';
 import type { Cluster } from '../../src/simulation/cluster/cluster.ts';
 import { isPodReady } from './pods.ts';
@@ -36,3 +37,11 @@ function isTrue(object: KubeObject, type: string): boolean {
   const conditions: readonly { type: string; status: string }[] = object.status?.conditions ?? [];
   return conditions.some((condition) => condition.type === type && condition.status === 'True');
 }
+
+/** Resolves when a replay is done, and rejects if it's canceled or fails. */
+export const replayed = (replay: Turn): Promise<void> =>
+  replay.ended({
+    done: () => {},
+    canceled: () => Promise.reject(new Error('The replay was canceled.')),
+    failed: () => Promise.reject(new Error('The replay failed.')),
+  });

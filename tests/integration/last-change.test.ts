@@ -7,6 +7,7 @@ import { subjectService } from '../../src/app/views/network/services.ts';
 import { subjectOf as podOf } from '../../src/app/views/pod/subject.ts';
 import { givenBefore, shop } from '../../src/protocol/index.ts';
 import { openTab } from '../harness/tab.ts';
+import { replayed } from '../harness/wait.ts';
 
 const { store, until, close } = await openTab({ givenBefore });
 afterAll(close);
@@ -27,7 +28,7 @@ async function type(...lines: readonly string[]): Promise<void> {
 /** Returns the command that was undone, or else the notice's key. */
 async function undo(): Promise<string> {
   let isOver = false;
-  void store.branches.undo().then(() => (isOver = true));
+  void replayed(store.branches.undo()).then(() => (isOver = true));
   await until(() => isOver);
   const { code, key } = store.notices.getState().notices.findLast((notice) => notice.key.includes('undo'))!;
   return code ?? key;

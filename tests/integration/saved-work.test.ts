@@ -90,6 +90,8 @@ describe('starting another cluster', () => {
     });
     const page = await browser.open();
     page.run('MINE');
+    // A browser runs promise callbacks before the user's next action.
+    await turns(1);
     await start(page, podDies.session, 'lesson');
     await leave(page);
     expect(fileOf(page)).toContain('MINE');
@@ -159,18 +161,19 @@ describe('within a session', () => {
     expect([await countOf(page), noticeOf(page, 'future-kept')?.tone]).toEqual([2, 'info']);
   });
 
-  test('a command given just as an undo starts stays in the future that was left', async () => {
+  test('a command given just as an undo starts runs after it', async () => {
     const { page } = await withWork();
     void page.store.branches.undo();
     await turns(1);
     page.run('MEANWHILE');
-    expect(fileOf(await page.settle())).toContain('MEANWHILE');
+    const { commands } = (await page.settle()).store.session.file;
+    expect(JSON.stringify(commands).match(/MINE|MEANWHILE/g)).toEqual(['MEANWHILE']);
   });
 
   test.each([
-    ['ends', ['MINE', 'MEANWHILE']],
-    ['is canceled', ['MINE', 'UNDONE', 'MEANWHILE']],
-  ])('a command given during a long undo runs in the present when that %s', async (end, expected) => {
+    ['ends', ['MINE', 'MEANWHILE'], undefined],
+    ['is canceled', ['MINE', 'UNDONE'], 'kubectl MEANWHILE'],
+  ])('a command given during a long undo runs or comes back when that %s', async (end, expected, returned) => {
     const { page } = await withWork();
     page.run('UNDONE');
     void (await page.settle()).store.branches.undo();
@@ -179,9 +182,10 @@ describe('within a session', () => {
     page.run('MEANWHILE');
     await turns(5);
     page.step(false);
-    if (end === 'is canceled') page.store.branches.cancel();
+    if (end === 'is canceled') page.store.session.cancel();
     const { commands } = (await page.settle()).store.session.file;
     expect(JSON.stringify(commands).match(/MINE|UNDONE|MEANWHILE/g)).toEqual(expected);
+    expect(noticeOf(page, 'not-run.canceled')?.code).toBe(returned);
   });
 
   test('a session that keeps crashing stays in the list when a fresh one takes over', async () => {

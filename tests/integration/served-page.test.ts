@@ -16,6 +16,7 @@ import { plugins } from '../harness/server-plugins.ts';
 import { freshSession, type HostMessage, type SessionFile } from '../../src/protocol/index.ts';
 import { builtInLesson } from '../harness/lessons.ts';
 import { openTab, type Tab } from '../harness/tab.ts';
+import { replayed } from '../harness/wait.ts';
 
 const TOKEN = 'chalkboard';
 const teacher = { authorization: `Bearer ${TOKEN}` };
@@ -215,7 +216,7 @@ test("in a class, a student's controls are off, and the teacher's command in the
   });
   const ada = await visit({ cookie: joined.headers.get('set-cookie')!.split(';')[0]! }, room);
   ada.store.clock({ type: 'pause' });
-  await ada.store.branches.undo();
+  await replayed(ada.store.branches.undo());
   await ada.store.actAndNotify({ type: 'fault', fault: 'power-off', target: 'node-0' }, 'fault');
   const told = ada.store.notices.getState().notices.map(({ key }) => key);
   expect(told).toEqual(['teacher.clock', 'teacher.history', 'teacher.faults']);

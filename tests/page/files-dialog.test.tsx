@@ -57,7 +57,9 @@ test('in a lesson, a folder dropped on the stage is copied by one command, and a
   expect(await read("course/ch 1/it's.yaml")).toBe(manifest);
   expect(store.session.file.commands.slice(before).map(({ command }) => command.type)).toEqual(['write-files']);
   await userEvent.click(screen.getByRole('button', { name: 'Apply this file' }));
-  expect(store.transcript.getState().offered).toBe(`kubectl apply -f ~/'course/ch 1/it'\\''s.yaml'`);
+  expect(store.session.file.commands.at(-1)!.command).toMatchObject({
+    input: `kubectl apply -f ~/'course/ch 1/it'\\''s.yaml'\n`,
+  });
 });
 
 test('a file dropped on the terminal is copied, and Undo brings back what it overwrote', async () => {

@@ -1,8 +1,9 @@
 import { useEffect, useLayoutEffect, useRef, useState, type RefObject } from 'react';
 import { useStore } from 'zustand';
+import type { FaultType } from '../../protocol/index.ts';
 import { exportFile } from '../export/exports.ts';
 import { clockText, formatSpan, useTexts } from '../i18n/index.ts';
-import { describeFault } from '../kit/faults/index.ts';
+import { actionLabel, describeFault } from '../kit/faults/index.ts';
 import { store, usersIn, type Notice } from '../state/index.ts';
 import { Button, IconButton } from '../ui/Button.tsx';
 import { copyText } from '../ui/copy-text.ts';
@@ -128,7 +129,7 @@ function NoticeCard({ notice, presenting }: { readonly notice: Notice; readonly 
         {(tone !== 'done' || code === undefined) && (
           <NoticeText notice={notice} text={text} onToggleDetails={setShowsDetails} />
         )}
-        {code !== undefined && <Code code={code} isDone={tone === 'done'} />}
+        {code !== undefined && <Code code={code} notice={notice} />}
         <div className="notice__actions">
           {plays && <Button onClick={() => (store().clock({ type: 'play' }), dismiss())}>{tTimeline('play')}</Button>}
           {actionButton}
@@ -163,14 +164,15 @@ function NoticeCard({ notice, presenting }: { readonly notice: Notice; readonly 
  * Shows an action as a command line. Clicking it puts the command at the terminal prompt, including any manifest or
  * patch that's omitted here.
  */
-function Code({ code, isDone }: { readonly code: string; readonly isDone: boolean }) {
+function Code({ code, notice: { tone, isRefusal } }: { readonly code: string; readonly notice: Notice }) {
   const { t } = useTexts('notices');
   const users = usersIn(code);
   // The adjacent button copies the equivalent script command.
   if (users) return <p className="notice__text">{t('users', users)}</p>;
   // A fault's line isn't a command, so it is never shown.
   const [, fault, target = '', method] = /^fault (\S+) (\S+)(?: # (.*))?/.exec(code) ?? [];
-  if (fault) return isDone && <p className="notice__text">{describeFault(fault, method ?? target)}</p>;
+  if (fault && isRefusal) return <p className="notice__text">{actionLabel({ fault: fault as FaultType, target })}</p>;
+  if (fault) return tone === 'done' && <p className="notice__text">{describeFault(fault, method ?? target)}</p>;
   if (!code.startsWith('kubectl ')) return <code className="notice__code">{code}</code>;
   return (
     <button className="notice__line" title={t('useLine', { line: code })} onClick={() => store().offerLine(code)}>

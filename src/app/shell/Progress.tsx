@@ -7,21 +7,26 @@ import { Button } from '../ui/Button.tsx';
 
 /** Tells of a long operation over the stage. While a cluster loads, a visible guide has the bar and the way out. */
 export function Progress() {
-  const { t } = useTexts('shell');
+  const [{ t }, { t: tNotices }] = [useTexts('shell'), useTexts('notices')];
   const progress = useStore(store().playback, ({ progress }) => progress?.what);
   const loading = useStore(store().playback, (state) => state.loading);
   const isGuideShown = useStore(pageState, (state) => state.isGuideShown);
+  const waiting = useStore(store().queue.entries, (entries) => entries.filter(({ command }) => command).length);
   if (!progress && !loading) return null;
   const label = loading ? t(`loading.${loading}`) : t(progress === 'start' ? 'preparing' : 'replaying');
   const isInGuide = isGuideShown && loading !== null;
   return (
     <div className="card card--floating progress">
       <span>{label}</span>
-      {!isInGuide && <ProgressBar label={label} />}
-      {!loading && <Button onClick={() => store().branches.cancel()}>{t('cancel')}</Button>}
-      {!isInGuide && loading === 'restoring' && (
+      {!isInGuide && loading !== 'unread' && <ProgressBar label={label} />}
+      {!isInGuide && loading === 'unread' && (
+        <Button onClick={store().playback.getState().readAgain}>{tNotices('tryAgain')}</Button>
+      )}
+      {!loading && <Button onClick={() => store().session.cancel()}>{t('cancel')}</Button>}
+      {!isInGuide && (loading === 'restoring' || loading === 'unread') && (
         <Button onClick={() => startShop(store())}>{t('loading.startFresh')}</Button>
       )}
+      {waiting > 0 && <small role="status">{t('waiting', { count: waiting })}</small>}
     </div>
   );
 }

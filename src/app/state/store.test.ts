@@ -12,6 +12,7 @@ import {
 import { freshSession, memorySessions, type HostListener, type SavedSessions } from './session/index.ts';
 import { Store } from './store.ts';
 import { deleteSlide } from './activities/delete-slide.ts';
+import { replayed } from '../../../tests/harness/wait.ts';
 
 /** A passive host. The test sends its messages. */
 class FakeHost {
@@ -301,6 +302,7 @@ describe('looking back', () => {
     expect(host().said('branch')).toEqual([{ type: 'branch', atUs: 20 }]);
     expect(host().said('command')).toEqual([]);
     host().reset(20, 2, true);
+    host().frame(20, [], 2);
     await settle();
     expect(host().said('clock').at(-1)?.command).toEqual({ type: 'play' });
     const [command] = host().said('command');
@@ -335,12 +337,12 @@ describe('undo and redo', () => {
 
   test('undo is a fork one step back that leaves the last command away; redo goes back to the future in which it was done', async () => {
     const { store, host } = await withOneCommand();
-    const undone = store.branches.undo();
+    const undone = replayed(store.branches.undo());
     await settle();
     expect(host().said('branch').at(-1)).toEqual({ type: 'branch', atUs: 19, future: { commands: [], toUs: 20 } });
     host().reset(19, 2, true);
-    await undone;
     host().frame(20, [], 2);
+    await undone;
     expect(names(store)).toEqual([]);
     expect(store.playback.getState()).toMatchObject({
       done: 0,
@@ -348,10 +350,11 @@ describe('undo and redo', () => {
       ghosts: [{ id: 1, fromUs: 19, toUs: 40, commands: [blue] }],
     });
     expect(store.session.file.futures).toEqual([{ toUs: 40, commands: [blue] }]);
-    const redone = store.branches.redo();
+    const redone = replayed(store.branches.redo());
     await settle();
     expect(host().said('branch').at(-1)).toEqual({ type: 'branch', atUs: 19, future: { commands: [blue], toUs: 40 } });
     host().reset(19, 3, true, [blue]);
+    host().frame(40, [], 3);
     await redone;
     // The other branch has no commands, so it isn't kept.
     expect(store.playback.getState()).toMatchObject({ done: 1, undone: [], ghosts: [] });
@@ -367,9 +370,10 @@ describe('undo and redo', () => {
     await settle();
     host().frame(60);
     const { failedUs } = store.transcript.getState();
-    const undone = store.branches.undo();
+    const undone = replayed(store.branches.undo());
     await settle();
     host().reset(49, 2, true, [blue]);
+    host().frame(50, [], 2);
     await undone;
     expect([failedUs, store.transcript.getState().failedUs]).toEqual([50, -1]);
   });
@@ -378,7 +382,8 @@ describe('undo and redo', () => {
     const { store, host } = open();
     await store.open('');
     host().reset(10);
-    await store.branches.undo();
+    host().frame(10);
+    await replayed(store.branches.undo());
     expect(host().said('branch')).toEqual([]);
     expect(notices(store).map(({ key }) => key)).toEqual(['nothing-to-undo']);
   });
@@ -392,9 +397,11 @@ describe('undo and redo', () => {
     one.store.deck.add({ atUs: 9, name: 'later' });
     deleteSlide(one.store, 1);
     one.host().say({ type: 'logged', entry: blue });
-    const undone = one.store.branches.undo();
+    one.host().frame(40);
+    const undone = replayed(one.store.branches.undo());
     await settle();
     one.host().reset(19, 2, true);
+    one.host().frame(20, [], 2);
     await undone;
     await vi.advanceTimersByTimeAsync(5_000);
     const two = open(saved);

@@ -1,6 +1,4 @@
 import {
-  Excess,
-  excess,
   isFleet,
   Messages,
   type ClockCommand,
@@ -12,7 +10,6 @@ import {
   type SimulationCommand,
 } from '../../protocol/index.ts';
 import {
-  Interrupted,
   memorySessions,
   Session,
   type Origin,
@@ -20,6 +17,8 @@ import {
   type Reset,
   type SessionNotice,
 } from './session/index.ts';
+import { inTurn, runAtPrompt, typeInput } from './commands/act.ts';
+import { ActionQueue } from './commands/queue.ts';
 import { actAndNotify, lastApply } from './commands/act-and-notify.ts';
 import { Activities } from './activities/activity.ts';
 import { cellOf } from '../../world/cell.ts';
@@ -70,6 +69,7 @@ export class Store {
   readonly transcript = createTranscript();
   readonly activity = new Activities(this);
   readonly lesson = createLesson();
+  readonly queue = new ActionQueue(this);
   readonly branches = new Branches(this);
   readonly trail = createTrail();
   readonly highlight = createHighlight();
@@ -87,7 +87,7 @@ export class Store {
   /** Called after each frame is processed and rendered, with the real ms that took. */
   onFrame: ((workMs: number) => void) | undefined;
   /** True if rewinding paused the clock, which then resumes on returning to the present. */
-  private pausedToLook = false;
+  pausedToLook = false;
   private readonly detailRequests = new DetailRequests((look) => this.session.advise({ type: 'look', look }));
   private readonly skipper = new Skipper(this);
   readonly options: StoreOptions;
@@ -139,13 +139,11 @@ export class Store {
   }
 
   /**
-   * Runs a command. In the past, this first forks a new branch, runs its clock, and keeps the old one as a ghost lane.
+   * Runs a command in its turn. In the past, this first forks a new branch, runs its clock, and keeps the old one as a
+   * ghost lane. Rejects with `Excess`, or with `Interrupted` if it's refused or its branch ends before its result.
    */
   async act(command: SimulationCommand): Promise<CommandResult> {
-    const reason = excess(command, this.session.file.commands);
-    if (reason) throw new Excess(reason);
-    await this.branches.forkHere();
-    const result = await this.session.command(command);
+    const result = await inTurn(this, command, () => this.session.command(command));
     if (command.type === 'apply') lastApply.setState({ manifest: command.manifest, stderr: result.stderr });
     return result;
   }
@@ -155,27 +153,16 @@ export class Store {
     return actAndNotify(this, command, code, isQuiet);
   }
 
-  /** Sends input to the terminal. The output goes to the transcript. */
-  type(input: string, columns?: number, terminal = this.transcript.getState().active): void {
-    const ended = ({ exitCode }: CommandResult): void => {
-      // The result can arrive before the frame that brings the page's clock to the command's time.
-      const endedUs = Math.max(this.playback.getState().nowUs, this.session.file.commands.at(-1)?.atUs ?? 0);
-      this.transcript.setState({ failedUs: exitCode === 0 ? -1 : endedUs });
-    };
-    const { typedHere, epoch } = this.transcript.getState();
-    typedHere.set(input.trim(), epoch);
-    this.act({ type: 'terminal', terminal, input, fetches: true, ...(columns ? { columns } : {}) }).then(
-      ended,
-      (error: unknown) => {
-        if (!(error instanceof Interrupted)) throw error;
-      },
-    );
+  /** Sends input to the terminal. The output goes to the transcript. Calls `onRefused` if the input wasn't sent. */
+  type(input: string, columns?: number, terminal = this.transcript.getState().active, onRefused?: () => void): void {
+    void typeInput(this, input, terminal, columns).then((wasSent) => wasSent || onRefused?.());
   }
 
-  /** Opens the terminal with a line at the prompt. The user presses Enter to run it, unless `runs` is set. */
+  /** Opens the terminal with a line at the prompt. With `runs`, the line runs instead, without waiting for the panel. */
   offerLine(line = '', runs = false, focuses = true): void {
     this.settings.getState().change({ drawerOpen: true, drawerPanel: 'terminal' });
-    this.transcript.setState({ offered: line, runs, focuses, isBrowsing: false });
+    this.transcript.setState({ offered: runs ? '' : line, focuses, isBrowsing: false });
+    if (runs) runAtPrompt(this, line);
   }
 
   /** In a large cluster, requests the full records of these objects, replacing the previous request from `who`. */

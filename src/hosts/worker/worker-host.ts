@@ -261,6 +261,7 @@ export class WorkerHost {
     this.awaited.clear();
     this.beginning = undefined;
     this.world.post({ type: 'progress', what: 'replay', fraction: 1, done: true });
+    this.world.post({ type: 'abandoned', ending: 'canceled' });
   }
 
   private command(id: number, command: SimulationCommand): void {

@@ -174,6 +174,8 @@ export type HostMessage =
   | { readonly type: 'exited'; readonly index: number; readonly exitCode: number }
   /** Progress of a long operation. `fraction` is in [0, 1], and `done` marks the end. */
   | { readonly type: 'progress'; readonly what: 'replay' | 'start'; readonly fraction: number; readonly done: boolean }
+  /** The replay that this viewer asked for has ended without a `reset`. */
+  | { readonly type: 'abandoned'; readonly ending: 'canceled' | 'failed' }
   /** The simulation violated one of its invariants. The host can be restarted from `session`. */
   | { readonly type: 'crashed'; readonly message: string; readonly session: SessionFile }
   /** The simulation hung and was restarted from its log. Follows the `reset`. */

@@ -7,7 +7,6 @@ import { compact, paragraphs, type Block } from '../document/model.ts';
 import { isOwnNamespaceEmpty } from './choose.ts';
 import type { StatusDocument } from './model.ts';
 import { outOfServiceOffer } from './out-of-service.ts';
-import { isRewinding } from './retry.ts';
 import { endingOf, stopActions } from './rewinds.ts';
 import { stepListOf, toldAction, type Situation } from './situation.ts';
 import { changesOf, winningDrain } from './zero/words.ts';
@@ -22,7 +21,7 @@ function taskOf({ topic, picked, facts, language }: Situation): Block[] {
   const { setup, retry, invitesPull, isPast } = facts;
   if (topic === 'summary' && isOwnNamespaceEmpty(facts))
     return [command('kubectl create deployment web --image=nginx --replicas=2')];
-  if (invitesPull && !isPast && !isRewinding()) return [{ kind: 'actions', actions: stopActions(language) }];
+  if (invitesPull && !isPast) return [{ kind: 'actions', actions: stopActions(language) }];
   if (retry && !retry.fault && picked.showsHint) return [{ kind: 'hint', text: t('retry.hint') }];
   // The command that is running may be this very step.
   if (!setup || !/^(setup|news)$/.test(topic) || isTerminalBusy(store().transcript.getState())) return [];

@@ -15,8 +15,6 @@ export interface Retry {
   readonly failed?: number | undefined;
   /** The first run that the user lost. Someone who came by a link has none yet. */
   readonly first?: LostRun | undefined;
-  /** Until the replay ends, the page still has the actions that it takes back. */
-  readonly isRewinding?: boolean;
   /** What the user has closed of the run whose fault came at `faultUs`. Closing the verdict closes the card too. */
   readonly closed?: { readonly faultUs: number; readonly part: 'card' | 'verdict' } | undefined;
 }
@@ -27,7 +25,7 @@ function storedRetry(): Retry | null {
     const retry = JSON.parse(kept('kubeglass.retry', 'tab') ?? kept('kubeglass.retry') ?? 'null') as Retry;
     const { atUs, failed = 0, first } = retry;
     const isWhole = Number.isFinite(atUs) && Number.isFinite(failed) && (first === undefined || isLostRun(first));
-    return isWhole ? { ...retry, isRewinding: false } : null;
+    return isWhole ? retry : null;
   } catch {
     return null;
   }
@@ -49,9 +47,6 @@ export function retryIn({ session, playback }: Store): Retry | undefined {
   return retry?.session === session.saved.present && retry.seed === playback.getState().seed ? retry : undefined;
 }
 
-/** A command would still go to the run that the user is leaving. */
-export const isRewinding = (): boolean => lastRetry.getState()?.isRewinding === true;
-
 export type Start = Pick<Retry, 'goal' | 'atUs' | 'failed' | 'first'>;
 
 const inOpenSession = (start: Start): Retry => ({
@@ -61,14 +56,15 @@ const inOpenSession = (start: Start): Retry => ({
 });
 
 /** Goes back to just before `atUs`. The run so far stays on the timeline as another branch. */
-export async function retryFrom(start: Start): Promise<void> {
-  const retry = inOpenSession(start);
-  setRetry({ ...retry, isRewinding: true });
-  navigate({ mode: 'stage' });
-  droppedPod.setState('', true);
-  await store().branches.replayTo(start.atUs - 1);
-  setRetry(retry);
-  store().clock({ type: 'play' });
+export function retryFrom(start: Start): void {
+  const done = (): void => {
+    setRetry(inOpenSession(start));
+    navigate({ mode: 'stage' });
+    droppedPod.setState('', true);
+    store().clock({ type: 'play' });
+  };
+  const replay = store().branches.replayTo(start.atUs - 1);
+  void replay.ended({ done, canceled: () => {}, failed: () => {} });
 }
 
 /** Starts "Get it to zero" at the present, as a link does. `failed` is the number to beat. */

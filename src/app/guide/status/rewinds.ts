@@ -39,7 +39,7 @@ function rewind({ facts, language }: Situation, fault: ActionRecord, label: stri
   const { atUs } = start;
   const hasChanges = facts.actions.some((one) => one.id !== fault.id && one.atUs >= atUs);
   const description = translate('status', language)('ending.takesBack', { time: clockText(atUs) });
-  return { label, icon: 'undo', description: hasChanges ? description : undefined, run: () => void retryFrom(start) };
+  return { label, icon: 'undo', description: hasChanges ? description : undefined, run: () => retryFrom(start) };
 }
 
 /** Another run of "Get it to zero". It's possible as soon as the user has done anything in this one. */
@@ -48,7 +48,7 @@ export function anotherTry({ facts: { retry }, language }: Situation): Action | 
   const { atUs, first, fault, outcome } = retry;
   const lost = outcome === 'lost' ? lostRunOf(store(), fault!, fault!.requests!.failed) : undefined;
   const failed = lost?.failed ?? (first ? undefined : retry.failed);
-  const run = (): void => void retryFrom({ goal: 'zero', atUs, failed, first: first ?? lost });
+  const run = (): void => retryFrom({ goal: 'zero', atUs, failed, first: first ?? lost });
   return { label: translate('status', language)('zero.again'), icon: 'undo', run };
 }
 

@@ -32,5 +32,6 @@ export const backup = {
   empty: '{{file}} is empty. Choose a file that you saved with “Back up everything”.',
   invalid: '{{file}} is damaged or isn’t a backup. Choose a file that you saved with “Back up everything”.',
   newer: '{{file}} requires a newer version of Kubeglass. Reload this page to update.',
+  incomplete: 'Saved sessions couldn’t be read, so some may be missing from this backup. Try again later.',
   error: 'Something went wrong: {{message}}',
 } as const;

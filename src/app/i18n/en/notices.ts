@@ -38,6 +38,14 @@ export const notices = {
     retry: 'Apply again',
   },
   paused: 'The clock is paused. Select Play to see this take effect.',
+  'not-run': {
+    canceled: "This didn't run, because the rewind that it was waiting for was canceled.",
+    failed: "This didn't run, because the rewind that it was waiting for failed.",
+    elsewhere: "This didn't run, because the cluster that it was meant for isn't open.",
+    outdated: "This didn't run, because the lesson went back to an earlier step.",
+    reloaded: "This didn't run, because the page was reloaded while it was waiting.",
+  },
+  'terminal-busy': "This runs when the terminal's current command ends. To stop that command, press Ctrl+C there.",
   forked:
     'You ran a command at {{time}}, so the cluster continues from there. The original run is under “Other futures”.',
   'import-undone': 'The import was undone. Select Redo to get your objects back.',
@@ -148,6 +156,7 @@ export const notices = {
   },
   'not-saved':
     'The session cannot be saved in this browser ({{message}}). You can keep working, but download it to keep it.',
+  unread: "This browser couldn't read your saved sessions ({{message}}). Nothing was deleted.",
   'download-slow': 'Downloading the code for this step. The simulation continues when it arrives.',
   'download-failed':
     "Part of the simulator couldn't be downloaded. Your work is kept. Check your connection and try again.",

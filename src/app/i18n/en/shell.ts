@@ -42,9 +42,13 @@ export const shell = {
   skipToStage: 'Skip to the stage',
   brand: 'Kubeglass',
   home: 'Go to the first screen',
+  waiting_one: 'Your action runs when this is done.',
+  waiting_other: 'Your {{count}} actions run when this is done.',
   loading: {
     restoring: 'Restoring your cluster',
     restoringText: "Kubeglass is running your saved commands again, up to {{time}} on the cluster's clock.",
+    unread: "Your saved work couldn't be read",
+    unreadText: "This browser's storage failed or didn't answer. Nothing was deleted.",
     starting: 'Starting the cluster',
     connecting: 'Connecting to the cluster',
     startFresh: 'Start fresh',

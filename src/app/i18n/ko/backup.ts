@@ -34,5 +34,6 @@ export const backup: Translation<typeof english> = {
   empty: '{{file}} 파일이 비어 있습니다. “전체 백업”으로 저장한 파일을 선택하세요.',
   invalid: '{{file}} 파일은 손상되었거나 백업이 아닙니다. “전체 백업”으로 저장한 파일을 선택하세요.',
   newer: '{{file}} 파일을 열려면 더 새로운 버전의 Kubeglass가 필요합니다. 페이지를 새로 고쳐 업데이트하세요.',
+  incomplete: '저장된 세션을 읽지 못해 이 백업에 빠진 세션이 있을 수 있습니다. 나중에 다시 시도하세요.',
   error: '문제가 발생했습니다: {{message}}',
 };

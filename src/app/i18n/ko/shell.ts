@@ -45,9 +45,13 @@ export const shell: Translation<typeof english> = {
   skipToStage: '스테이지로 건너뛰기',
   brand: 'Kubeglass',
   home: '첫 화면으로 이동',
+  waiting_one: '끝나면 입력한 작업을 실행합니다.',
+  waiting_other: '끝나면 입력한 작업 {{count}}개를 실행합니다.',
   loading: {
     restoring: '클러스터를 복원하고 있습니다',
     restoringText: '저장된 명령을 클러스터 시각 {{time}}까지 다시 실행하고 있습니다.',
+    unread: '저장된 작업을 읽지 못했습니다',
+    unreadText: '브라우저 저장소에 오류가 있거나 응답이 없습니다. 삭제된 것은 없습니다.',
     starting: '클러스터를 시작하고 있습니다',
     connecting: '클러스터에 연결하고 있습니다',
     startFresh: '새로 시작',

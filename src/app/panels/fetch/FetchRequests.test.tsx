@@ -3,6 +3,7 @@ import { afterEach, expect, test, vi } from 'vitest';
 import { openStore } from '../../../../tests/harness/component.ts';
 import { loadTexts } from '../../i18n/index.ts';
 import { FetchRequests } from './FetchRequests.tsx';
+import { replayed } from '../../../../tests/harness/wait.ts';
 
 const CONFIG = 'apiVersion: v1\nkind: ConfigMap\nmetadata: {name: fetched}\n';
 
@@ -62,7 +63,7 @@ test('replays use the logged text, and undo removes a line together with its fil
   const { epoch } = store.transcript.getState();
   store.start(JSON.parse(JSON.stringify(store.session.file)));
   await until(() => store.transcript.getState().epoch !== epoch && shown().includes('configmap/fetched created'));
-  const undone = store.branches.undo();
+  const undone = replayed(store.branches.undo());
   await until(() => !store.session.file.commands.some(({ command }) => 'terminal' in command));
   await undone;
   expect(screen.queryByRole('dialog')).toBeNull();

@@ -24,13 +24,7 @@ export function EmptyClusterOffer({ records }: { readonly records: readonly Outp
   const start = (): void => {
     setOpen(false);
     store().start(freshSession('1', startsLocalCluster(line) ? minikubeCluster : emptyCluster));
-    if (!needsNoFiles(line)) return;
-    // The new cluster's terminal starts with an empty prompt, so the line has to wait for it.
-    const stop = store().playback.subscribe(({ ready, topology }) => {
-      if (!ready || topology?.name === shop.topology.name) return;
-      stop();
-      store().offerLine(line, false);
-    });
+    if (needsNoFiles(line)) store().offerLine(line);
   };
   return (
     <div className="terminal__hint" role="status">

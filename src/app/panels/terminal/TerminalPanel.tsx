@@ -28,7 +28,6 @@ interface TerminalPanelProps {
   readonly terminal: string;
   /** Whether this tab is shown. */
   readonly isActive: boolean;
-  readonly onInput: () => void;
 }
 
 function OutputNotes({ records }: { readonly records: readonly OutputRecord[] }) {
@@ -42,7 +41,7 @@ function OutputNotes({ records }: { readonly records: readonly OutputRecord[] })
 }
 
 /** A terminal on a machine outside the cluster. It shows the transcript as of the displayed time. */
-export function TerminalPanel({ terminal, isActive, onInput }: TerminalPanelProps) {
+export function TerminalPanel({ terminal, isActive }: TerminalPanelProps) {
   const { t } = useTexts('terminal');
   const place = useRef<HTMLDivElement>(null);
   const emulator = useRef<Emulator>(null);
@@ -59,14 +58,14 @@ export function TerminalPanel({ terminal, isActive, onInput }: TerminalPanelProp
     setWaits(false);
     setPassed(requestOf(recordsOf(store().transcript.getState().records, terminal)));
   };
-  const calls = useRef({ complete, changed, onInput });
+  const calls = useRef({ complete, changed });
   useEffect(() => {
-    calls.current = { complete, changed, onInput };
+    calls.current = { complete, changed };
   });
   const label = t('label');
   useEffect(() => {
     const own = new Emulator(place.current!, label, {
-      onInput: (input) => (calls.current.onInput(), store().type(input, own.columns, terminal)),
+      onInput: (input, onRefused) => store().type(input, own.columns, terminal, onRefused),
       onComplete: (line, turn) => calls.current.complete(line, turn),
       onLine: () => calls.current.changed(),
       onSearch: setSearch,
@@ -82,7 +81,7 @@ export function TerminalPanel({ terminal, isActive, onInput }: TerminalPanelProp
     };
   }, [label, terminal]);
   const { records, epoch, opened } = useShown(emulator, label, terminal);
-  useOffered(emulator, records, setWaits, isActive);
+  useOffered(emulator, setWaits, isActive);
   const size = useScreenSize(emulator, label);
   const request = requestOf(records);
   const hasStory = useStore(store().storyPlayer.state, ({ story }) => story !== null);
@@ -113,8 +112,6 @@ export function TerminalPanel({ terminal, isActive, onInput }: TerminalPanelProp
     </div>
   );
 }
-
-type Records = ReturnType<ReturnType<typeof store>['transcript']['getState']>['records'];
 
 /** Whether there is text at the prompt, which the buttons over the screen give way to, and a function that checks. */
 function useTyping(emulator: React.RefObject<Emulator | null>): readonly [boolean, () => void] {
@@ -162,30 +159,21 @@ function useShown(emulator: React.RefObject<Emulator | null>, label: string, ter
   return { records, epoch: shownEpoch, opened: opened?.kind === 'editor' && !past ? opened : undefined };
 }
 
-/** Puts a clicked command at the prompt, then either runs it or waits for Enter. */
+/** Puts a clicked command at the prompt, where it waits for Enter. */
 function useOffered(
   emulator: React.RefObject<Emulator | null>,
-  records: Records,
   setWaits: (waits: boolean) => void,
   isActive: boolean,
 ): void {
-  const runs = useStore(store().transcript, (state) => state.runs);
   const offered = useStore(store().transcript, (state) => (isActive ? state.offered : undefined));
   useEffect(() => {
     const own = emulator.current;
     if (offered === undefined || !own) return;
     const editor = document.querySelector<HTMLElement>('.shells__content:not([hidden]) .edit-dialog .cm-content');
     if (store().transcript.getState().focuses) completeFocusRequest(editor ?? own);
-    if (offered === '') return store().transcript.setState({ offered: undefined });
-    // The prompt may not be there yet: xterm draws it a moment later.
-    const timer = setInterval(() => {
-      if (own.line === undefined) return;
-      own.line = offered;
-      clearInterval(timer);
-      if (runs) own.enter();
-      else setWaits(true);
-      store().transcript.setState({ offered: undefined });
-    }, 30);
-    return () => clearInterval(timer);
-  }, [emulator, offered, runs, records.length, setWaits]);
+    store().transcript.setState({ offered: undefined });
+    if (offered === '') return;
+    own.line = offered;
+    setWaits(true);
+  }, [emulator, offered, setWaits]);
 }

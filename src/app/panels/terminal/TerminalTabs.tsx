@@ -32,7 +32,7 @@ export function TerminalTabs() {
   const records = useVisibleRecords();
   const ids = useMemo(() => openTabs(records, [...opened, active]), [records, opened, active]);
   const selected = isBrowsing ? BROWSER : active;
-  const onInput = useBrowserLaunch();
+  useBrowserLaunch();
   const isFull = ids.length === MAX_TABS;
   const list = useRef<HTMLDivElement>(null);
   useEffect(() => {
@@ -72,7 +72,7 @@ export function TerminalTabs() {
       {ids.length === 1 && !isBrowsing && <NewTabTip records={records} />}
       {ids.map((id) => (
         <TabContent key={id} id={id} isSelected={id === selected}>
-          <TerminalPanel terminal={id} isActive={id === selected} onInput={onInput} />
+          <TerminalPanel terminal={id} isActive={id === selected} />
         </TabContent>
       ))}
       <Tabs.Content value={BROWSER} className="shells__content" tabIndex={-1}>
@@ -167,21 +167,23 @@ function onShortcut(event: KeyboardEvent, ids: readonly string[], selected: stri
  * Shows the browser when a typed command, such as `minikube service`, opens a page. Call the returned function on
  * input. A page that a replay opens doesn't change the tab.
  */
-function useBrowserLaunch(): () => void {
+function useBrowserLaunch(): void {
   const hasInput = useRef(false);
   useEffect(
     () =>
       store().transcript.subscribe((now, before) => {
         if (now.epoch !== before.epoch) hasInput.current = false;
-        if (!hasInput.current || now.records === before.records) return;
+        if (now.records === before.records) return;
         const added = now.records.slice(now.records.lastIndexOf(before.records.at(-1)!) + 1);
-        if (!added.some(startsVisit)) return;
+        hasInput.current ||= added.some(
+          ({ kind, text }) => kind === 'typed' && now.typedHere.get(text.trim()) === now.epoch,
+        );
+        if (!hasInput.current || !added.some(startsVisit)) return;
         hasInput.current = false;
         selectTab(BROWSER);
       }),
     [],
   );
-  return () => void (hasInput.current = true);
 }
 
 const startsVisit = ({ kind, result }: OutputRecord): boolean =>

@@ -8,7 +8,7 @@ import { addressLinks } from './address-links.ts';
 import { colours, font } from './colours.ts';
 import { onInsertedText } from './inserted-text.ts';
 import { KeyGate } from './key-gate.ts';
-import { createLineEditor } from './line-editor.ts';
+import { createLineEditor, isDrawingPrompt } from './line-editor.ts';
 import { tableWidth } from './table-width.ts';
 import { Keyboard } from './keyboard.ts';
 import { objectLinks } from './object-links.ts';
@@ -16,8 +16,8 @@ import { withNonce } from './with-nonce.ts';
 import { wrapProse } from './wrap-prose.ts';
 
 export interface EmulatorEvents {
-  /** Whole lines, Ctrl-C and Ctrl-D, as a terminal sends them. */
-  readonly onInput: (input: string) => void;
+  /** Whole lines, Ctrl-C and Ctrl-D, as a terminal sends them. Calls `onRefused` if they weren't sent. */
+  readonly onInput: (input: string, onRefused?: () => void) => void;
   /** Whether a wide table wraps like any other text. */
   readonly wrapsTables?: () => boolean;
   /** Requests completions for the line. */
@@ -62,6 +62,8 @@ export class Emulator {
   /** Whether the line editor is ready for input. Until then, keys are queued in `early`. */
   private listening = false;
   private early: string[] = [];
+  /** The text that the next prompt starts with. */
+  private draft = '';
   /** Lines that are on the screen already and not yet confirmed by a record. */
   private unconfirmed: string[] = [];
   private readonly watcher: MutationObserver;
@@ -120,11 +122,14 @@ export class Emulator {
 
   set line(text: string) {
     if (this.reading && this.listening) this.readline.updateLine(text);
+    else this.draft = text;
   }
 
   /** What has been typed, at the prompt or for a running command. Undefined during a history search. */
   get input(): string | undefined {
-    return this.keyboard.isSearching ? undefined : (this.line ?? this.early.join('') + this.keyboard.pending);
+    return this.keyboard.isSearching
+      ? undefined
+      : (this.line ?? this.draft + this.early.join('') + this.keyboard.pending);
   }
 
   /** Simulates pressing Enter. */
@@ -156,10 +161,8 @@ export class Emulator {
   }
 
   private rewrap(): void {
-    const { line } = this;
-    if (!this.needsRewrap || line === undefined || this.keyboard.isSearching) return;
+    if (!this.needsRewrap || this.line === undefined || this.keyboard.isSearching) return;
     this.showAll();
-    if (line !== '') this.early.push(line);
     this.readWhenPrompted(true);
   }
 
@@ -251,7 +254,9 @@ export class Emulator {
     );
   }
 
+  /** Draws the screen again. What is typed at the prompt stays. */
   private showAll(): void {
+    this.draft = this.line ?? this.draft;
     const from = this.records.findLastIndex(({ kind }) => kind === 'clear') + 1;
     this.tableColumns = 0;
     this.unconfirmed = [];
@@ -305,11 +310,15 @@ export class Emulator {
     void readline.read(`${BLUE}${last?.text ?? FIRST_PROMPT}${PLAIN}`).then((line) => {
       if (readline === this.readline) this.submit(line);
     });
-    this.terminal.write('', () => this.listen());
+    this.listen(readline);
   }
 
-  private listen(): void {
+  private listen(editor: Emulator['readline']): void {
+    if (editor !== this.readline) return;
+    if (isDrawingPrompt(editor)) return this.terminal.write('', () => this.listen(editor));
     this.listening = true;
+    if (this.draft !== '') this.line = this.draft;
+    this.draft = '';
     this.typeEarly();
   }
 
@@ -324,10 +333,19 @@ export class Emulator {
 
   private submit(line: string): void {
     this.reading = false;
-    this.unconfirmed.push(`${line}\n`);
     this.events.onLine();
-    this.events.onInput(`${line}\n`);
+    this.send(`${line}\n`);
     for (const key of this.early.splice(0)) this.terminal.input(key);
+  }
+
+  /** A line that is refused comes back to the prompt, unless something else is there. Its notice has it too. */
+  private send(input: string): void {
+    if (input.endsWith('\n')) this.unconfirmed.push(input);
+    this.events.onInput(input, () => {
+      if (this.input === '') this.line = input.trimEnd();
+      this.showAll();
+      this.readWhenPrompted(true);
+    });
   }
 
   /** Creates a new line editor, because the old one may still be waiting for a line that will never be submitted. */
@@ -344,9 +362,7 @@ export class Emulator {
   /** Handles input for a running command, without the prompt's line editing. */
   private cook(data: string): void {
     const line = this.keyboard.cooked(data);
-    if (line === undefined) return;
-    if (line.endsWith('\n')) this.unconfirmed.push(line);
-    this.events.onInput(line);
+    if (line !== undefined) this.send(line);
   }
 
   private onData(data: string): void {

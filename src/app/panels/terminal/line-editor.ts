@@ -25,5 +25,8 @@ History.prototype.saveToLocalStorage = function (this: History): void {
   keep(KEY, JSON.stringify([...lines].slice(0, this.maxEntries)));
 };
 
+/** Whether the editor is still drawing its prompt, which takes several writes and then empties the line. */
+export const isDrawingPrompt = (editor: Readline): boolean => editor['printingPrompt'] as boolean;
+
 /** Creates a line editor that works without storage. */
 export const createLineEditor = (): Readline => new Readline();

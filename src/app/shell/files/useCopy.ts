@@ -102,8 +102,9 @@ export function useCopy() {
     const { commands } = await store().session.whole();
     if (commands.at(-1)?.command.type !== 'write-files')
       return setCopy({ phase: 'done', report, message: t('cannotUndo') });
-    await store().branches.undo();
-    setCopy({ phase: 'choosing', message: t('undone') });
+    const done = (): void => setCopy({ phase: 'choosing', message: t('undone') });
+    const keep = (): void => setCopy({ phase: 'done', report });
+    await store().branches.undo().ended({ done, canceled: keep, failed: keep });
   };
   return { copy, undo };
 }

@@ -14,8 +14,8 @@ export function BackupSection({ onRestored }: { readonly onRestored: () => void 
   useEffect(() => void isStoragePersistent().then(setPersistent), []);
   const run = (action: () => Promise<void>): void => {
     setReport(undefined);
-    action().catch((error: unknown) =>
-      setReport({ message: t('error', { message: String(error) }), isProblem: true, needsReload: false }),
+    action().catch((error: Error) =>
+      setReport({ message: t('error', { message: error.message }), isProblem: true, needsReload: false }),
     );
   };
   const restore = async (files: readonly File[]): Promise<void> => {

@@ -1,9 +1,9 @@
-import { useCallback, useEffect, useState } from 'react';
-import type { SavedSession } from '../../state/session/index.ts';
 import { useTexts } from '../../i18n/index.ts';
 import { store } from '../../state/index.ts';
+import type { SavedSession } from '../../state/session/index.ts';
 import { canSaveWork } from '../../state/storage/stored-work.ts';
 import { Dialog } from '../../ui/Dialog.tsx';
+import { useSavedList } from '../../kit/useSavedList.tsx';
 import { closePane } from '../column/panes.ts';
 import { BackupSection } from './BackupSection.tsx';
 import { ImportFile } from './ImportFile.tsx';
@@ -11,15 +11,14 @@ import { OtherVersions } from './OtherVersions.tsx';
 import { SessionRow } from './SessionRow.tsx';
 import './sessions.css';
 
+const listSessions = (): Promise<readonly SavedSession[]> => store().session.saved.list();
+
 /** Lists the sessions saved in this browser and lets the user import one from a file. */
 export function SessionsDialog({ onClose }: { readonly onClose: () => void }) {
   const [{ t }, { t: tShell }] = [useTexts('sessions'), useTexts('shell')];
   const { saved, keeper } = store().session;
   const isSaving = !keeper.hasFailed && canSaveWork();
-  const [list, setList] = useState<readonly SavedSession[]>([]);
-  const [problem, setProblem] = useState<string>();
-  const refresh = useCallback(() => saved.list().then(setList, (error: unknown) => setProblem(String(error))), [saved]);
-  useEffect(() => void store().session.saveNow().then(refresh), [refresh]);
+  const { list, status, refresh } = useSavedList(listSessions);
   // A session without work is deleted once no tab needs it, so there is nothing to come back to.
   const listed = list.filter(({ id, disposable }) => !disposable || id === saved.present);
   // A panel may cover the cluster that opens.
@@ -40,25 +39,20 @@ export function SessionsDialog({ onClose }: { readonly onClose: () => void }) {
       className="sessions"
       closeLabel={tShell('close')}
     >
-      {problem !== undefined && (
-        <p className="sessions__problem" role="alert">
-          {t('unreadable', { message: problem })}
-        </p>
-      )}
-      {problem === undefined && listed.length === 0 && <p>{t('none')}</p>}
+      {status ?? (listed.length === 0 && <p>{t('none')}</p>)}
       <ul className="sessions__list">
         {listed.map((session) => (
           <SessionRow
             key={session.id}
             session={session}
             present={session.id === saved.present}
-            onChanged={() => void refresh()}
+            onChanged={refresh}
             onOpen={() => void open(session.id)}
           />
         ))}
       </ul>
       <ImportFile onOpened={onClose} />
-      <BackupSection onRestored={() => void refresh()} />
+      <BackupSection onRestored={refresh} />
       <OtherVersions />
     </Dialog>
   );

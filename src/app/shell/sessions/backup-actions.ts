@@ -11,12 +11,14 @@ export interface RestoreReport {
   readonly needsReload: boolean;
 }
 
+/** Rejects, after downloading what there is, if saved sessions couldn't be read. */
 export async function downloadBackup(): Promise<void> {
   const { session } = store();
   await session.saveNow();
   const backup = await createBackup(session.saved);
   const name = `kubeglass-backup-${new Date().toLocaleDateString('sv')}.json`;
   await exportFile(name, JSON.stringify(backup), [JSON.stringify(backup.sessions), ...Object.values(backup.items)]);
+  if (session.saved.readError) throw new Error(translate('backup')('incomplete'));
 }
 
 export async function restoreFile(file: string, text: string): Promise<RestoreReport> {

@@ -4,6 +4,7 @@ import { openTab } from '../../../../tests/harness/tab.ts';
 import { isReady } from '../../../read-cluster/objects.ts';
 import { viewUs } from '../../state/index.ts';
 import { activityAt, holds } from './activity.ts';
+import { replayed } from '../../../../tests/harness/wait.ts';
 
 async function open() {
   const tab = await openTab();
@@ -17,7 +18,7 @@ async function open() {
   };
   const undo = (): Promise<void> => {
     let isUndone = false;
-    void store.branches.undo().then(() => (isUndone = true));
+    void replayed(store.branches.undo()).then(() => (isUndone = true));
     return tab.until(() => isUndone);
   };
   return { ...cluster, store, nowUs, shown, undo };

@@ -110,6 +110,9 @@ async function returnToOwnCluster(store: Store): Promise<void> {
   const target =
     list.find(({ id }) => id === own) ??
     list.find(({ id, guided, origin }) => id !== present && !guided && origin?.kind !== 'backup');
+  // The activity's cluster mustn't take the place of one that can't be read.
+  if (own !== undefined && saved.readError && target?.id !== own)
+    return store.showSessionNotice({ about: 'unread', error: saved.readError, retry: () => returnToOwnCluster(store) });
   if (!target || !(await session.startSaved(target.id, { immediate: true }))) stayInCluster(store);
 }
 
@@ -126,7 +129,10 @@ export async function returnToCluster(store: Store, cluster: OpenCluster, option
   const { place } = cluster;
   if (place === undefined) return store.open('');
   // A session without any work in it isn't kept.
-  const isKept = (await session.saved.list()).some(({ id }) => id === place);
+  const isKept = await session.saved.list().then(
+    (list) => list.some(({ id }) => id === place),
+    () => false,
+  );
   if (!isKept || !(await session.startSaved(place, options))) session.start(cluster.session, options);
 }
 

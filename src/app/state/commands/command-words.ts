@@ -19,16 +19,16 @@ export function usersIn(line: string): { readonly name: string; readonly count: 
 }
 
 /** Formats a command as a user would type it: a kubectl line, or a fault's name and target. */
-export function wordsOf(command: SimulationCommand): string {
+export function wordsOf(command: SimulationCommand, maxLength = MOST): string {
   switch (command.type) {
     case 'fault':
       return `fault ${command.fault} ${typeof command.target === 'string' ? command.target : command.target.join(',')}`;
     case 'traffic':
       return `traffic ${command.service} ${command.requestsPerSecond}/s`;
     case 'behavior':
-      return `behavior ${command.off ? 'off ' : ''}${subjectsOf(command.behaviors).join(' ')}`.slice(0, MOST);
+      return `behavior ${command.off ? 'off ' : ''}${subjectsOf(command.behaviors).join(' ')}`.slice(0, maxLength);
     case 'stand-in':
-      return `stand-in ${command.off ? 'off ' : ''}${command.images.join(' ')}`.slice(0, MOST);
+      return `stand-in ${command.off ? 'off ' : ''}${command.images.join(' ')}`.slice(0, maxLength);
     case 'apply':
       return `kubectl apply -f -${command.dryRun ? ` --dry-run=${command.dryRun}` : ''}`;
     case 'import':
@@ -36,18 +36,18 @@ export function wordsOf(command: SimulationCommand): string {
     case 'delete-manifest':
       return 'kubectl delete -f -';
     case 'kubectl':
-      return (command.line.startsWith('kubectl') ? command.line : `kubectl ${command.line}`).slice(0, MOST);
+      return (command.line.startsWith('kubectl') ? command.line : `kubectl ${command.line}`).slice(0, maxLength);
     case 'terminal':
-      return command.close ? 'exit' : command.input.trim().slice(0, MOST) || 'Enter';
+      return command.close ? 'exit' : command.input.trim().slice(0, maxLength) || 'Enter';
     case 'editor':
       return 'kubectl edit';
     case 'write-files':
       return `write-files ${command.files
         .map(({ path }) => path)
         .join(' ')
-        .slice(0, MOST)}`;
+        .slice(0, maxLength)}`;
     case 'fetched':
-      return command.url.slice(0, MOST);
+      return command.url.slice(0, maxLength);
     case 'api':
       return 'verb' in command.request ? requestWords(command.request) : command.type;
     case 'input':

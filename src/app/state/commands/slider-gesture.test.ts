@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import { openTab } from '../../../../tests/harness/tab.ts';
 import { shop } from '../../../protocol/index.ts';
 import { SliderGesture, type SliderAction } from './slider-gesture.ts';
+import { replayed } from '../../../../tests/harness/wait.ts';
 
 const scale: SliderAction = {
   effectUs: 60_000_000,
@@ -35,7 +36,7 @@ test('a drag applies its latest value at once, even while paused, as one undo st
   expect(store.notices.getState().notices.filter(({ key }) => key === 'done')).toMatchObject([{ code: lines()[1] }]);
 
   let isUndone = false;
-  void store.branches.undo().then(() => (isUndone = true));
+  void replayed(store.branches.undo()).then(() => (isUndone = true));
   await until(() => isUndone);
   expect([replicas(), lines()]).toEqual([before, []]);
   close();

@@ -16,8 +16,6 @@ export interface TranscriptState {
   readonly isBrowsing: boolean;
   /** A line to put at the prompt. */
   readonly offered: string | undefined;
-  /** Whether to run the offered line immediately. */
-  readonly runs: boolean;
   /** Whether the offer also focuses the terminal. */
   readonly focuses: boolean;
   /** When the last command ended, in virtual µs, if it failed. Otherwise -1. */
@@ -39,7 +37,6 @@ export const createTranscript = () =>
     records: [],
     epoch: 0,
     offered: undefined,
-    runs: false,
     focuses: true,
     failedUs: -1,
     typedHere: new Map(),

@@ -13,6 +13,8 @@ export interface Notice {
   readonly failed?: { readonly command: SimulationCommand; readonly result: CommandResult };
   /** How a replay differs from the saved session. The text gets it as `details`. */
   readonly divergence?: Divergence | undefined;
+  /** It gives back a command that didn't run, so later notices don't push it out. */
+  readonly isRefusal?: boolean;
   /** Stays visible until the user dismisses it. */
   readonly stays?: boolean;
   /** Shows a reload button that calls this function. */
@@ -48,7 +50,7 @@ export interface NoticesState {
   dismiss(id: number): void;
 }
 
-/** The maximum number of open notices. The oldest are removed first, except for storage warnings. */
+/** The maximum number of open notices. The oldest are removed first, except for storage warnings and refusals. */
 const SHOWN = 4;
 
 /** Whether two notices have the same content. A repeated notice replaces the earlier one. */
@@ -69,7 +71,9 @@ export const createNotices = () => {
         says(shown, notice) || (shown.tone === 'done' && notice.tone === 'done');
       const others = get().notices.filter((shown) => !isReplaced(shown));
       const all = [...others, { ...notice, id }];
-      set({ notices: all.filter(({ unsaved }, index) => unsaved !== undefined || index >= all.length - SHOWN) });
+      set({
+        notices: all.filter(({ unsaved, isRefusal }, index) => unsaved || isRefusal || index >= all.length - SHOWN),
+      });
       notice.unsaved?.addEventListener('abort', () => get().dismiss(id));
       return id;
     },

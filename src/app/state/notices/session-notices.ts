@@ -53,6 +53,8 @@ export function notifySessionEvent(notice: SessionNotice, store: Store): void {
       const { message, until } = notice;
       return tell({ tone: 'error', key: 'not-saved', params: { message }, unsaved: until, ...download(session) });
     }
+    case 'unread':
+      return tellUnread(notice, store);
     case 'not-started':
       return tell({ tone: 'error', key: 'not-started', params: { message: notice.message } });
     case 'disconnected':
@@ -63,6 +65,15 @@ export function notifySessionEvent(notice: SessionNotice, store: Store): void {
     default:
       void tellBroken(notice, session, tell);
   }
+}
+
+/** A page that has no cluster yet waits for the user, because a fresh one would look as if their work were gone. */
+function tellUnread({ error, retry }: SessionNotice & { about: 'unread' }, store: Store): void {
+  const { playback, session } = store;
+  const readAgain = (): void => (playback.setState({ loading: 'starting' }), void retry?.());
+  if (retry && !session.destination) return playback.setState({ loading: 'unread', readAgain });
+  const run = retry ?? (() => store.navigate({ dialog: 'sessions' }));
+  store.tell({ tone: 'error', key: 'unread', params: { message: error.message }, action: { label: 'tryAgain', run } });
 }
 
 /** The download holds the clock, so the notice closes as soon as the clock moves. */

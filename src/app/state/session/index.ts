@@ -8,6 +8,6 @@ export type { SavedSessions } from './saved-sessions.ts';
 export type { SavedSession } from './session-entry.ts';
 export { beforeReplacing, type Origin, type WorkKind } from './user-work.ts';
 export type { Progress, Reset, SessionListener, SessionNotice, StartOptions, PageSurroundings } from './listener.ts';
-export { Interrupted } from './replies.ts';
+export { Interrupted, type Ending } from './replies.ts';
 export { Session } from './session.ts';
 export { underPicture } from './under-picture.ts';

@@ -36,6 +36,8 @@ export type SessionNotice =
   | ({ readonly about: 'hung' } & HangReport)
   /** The worker is waiting for part of its code. `retry` continues the same session in a new worker. */
   | { readonly about: 'download-slow' | 'download-failed'; readonly retry: () => void }
+  /** Saved sessions couldn't be read. Without `retry`, the page has opened a copy that was kept outside the database. */
+  | { readonly about: 'unread'; readonly error: Error; readonly retry?: () => unknown }
   /** `until` aborts when a later save succeeds. */
   | { readonly about: 'not-saved'; readonly message: string; readonly until: AbortSignal }
   /** Another session failed to start. The current one is still open. */

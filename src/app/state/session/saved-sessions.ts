@@ -7,9 +7,12 @@ import type { Origin } from './user-work.ts';
 export interface SavedSessions {
   /**
    * Returns the session that this tab had open before a reload, or else the last one saved, without validating it.
-   * Returns undefined if there is none. Later saves use its ID, unless another page has it open.
+   * Returns undefined if there is none. Later saves use its ID, unless another page has it open. Rejects if an
+   * earlier visit may have left one that can't be read. From then on, a session without work isn't saved in its place.
    */
   load(): Promise<unknown>;
+  /** Set if the last `load` or `list` couldn't read the database. It then had only the copies from `note`. */
+  readonly readError: Error | undefined;
   /** Saves under the current session's ID. */
   save(session: SessionFile): Promise<void>;
   /** Writes a synchronous backup, if it fits, for a page that may be about to close. Call `save` afterward. */
@@ -31,7 +34,7 @@ export interface SavedSessions {
   readonly own: string | undefined;
   /** Reads a session without validating or claiming it. */
   peek(id: string): Promise<unknown>;
-  /** The latest first. */
+  /** The latest first. Rejects if the database can't be read and there are no copies. */
   list(): Promise<readonly SavedSession[]>;
   /** Reads a session without validating it. Also returns its ID as `place`, unless another page has it open. */
   read(id: string): Promise<{ readonly session: unknown; readonly place?: string }>;
@@ -67,6 +70,8 @@ export interface RepositoryOptions {
   readonly claim: (id: string) => Promise<boolean>;
   readonly pocket?: BackupStorage;
   readonly tab?: TabMemory;
+  /** Whether the page was opened in this browser before. If not, there is nothing that a failed read could hide. */
+  readonly hasVisited?: boolean;
   /** Called whenever a session with work in it is saved. */
   readonly onWork?: () => void;
 }
@@ -93,6 +98,9 @@ const onlyWentOn = (before: SessionFile, now: SessionFile): boolean =>
 /** Saved sessions in the database. Every session has its own id, so starting one never overwrites another. */
 export class SessionRepository implements SavedSessions {
   present: string;
+  readError: Error | undefined;
+  /** Whether `load` has failed, so that a fresh session must not become the latest one. */
+  private isUnread = false;
   /** What this page last read or wrote about each session. */
   private readonly known = new Map<string, Partial<SavedSession>>();
   /** The session that was last written in full under the current ID. */
@@ -122,11 +130,19 @@ export class SessionRepository implements SavedSessions {
     // An unavailable database can be slow to fail, so query it only once.
     const stored = await this.entries().catch(() => undefined);
     const list = this.withBackups(stored ?? []);
-    const { id = LEGACY_ID, origin } =
-      list.find((one) => one.id === this.tab.place) ??
-      list.find((one) => !(one.guided && one.origin?.kind === 'story')) ??
-      {};
-    const session = stored ? await this.peek(id).catch(() => undefined) : this.backups.get(id)?.session;
+    const {
+      id = LEGACY_ID,
+      origin,
+      disposable,
+    } = list.find((one) => one.id === this.tab.place) ??
+    list.find((one) => !(one.guided && one.origin?.kind === 'story')) ??
+    {};
+    const unread = (error: Error): undefined => void (this.readError = error);
+    const session = stored ? await this.peek(id).catch(unread) : this.backups.get(id)?.session;
+    // Another tab's copy, or one without work, would stand in for what the user expects.
+    const isMissing = session === undefined || (this.tab.place ? id !== this.tab.place : disposable === true);
+    this.isUnread = this.readError !== undefined && isMissing && this.options.hasVisited === true;
+    if (this.isUnread) throw this.readError!;
     const isFree = session !== undefined && (await this.options.claim(id));
     if (turn === this.switches) this.leave(isFree ? id : undefined, session === undefined ? undefined : origin);
     return session;
@@ -152,6 +168,7 @@ export class SessionRepository implements SavedSessions {
   async save(session: SessionFile): Promise<void> {
     const { present: id, whole } = this;
     const about = this.describe(id, session);
+    if (this.isUnread && about.disposable) return;
     if (!about.guided) this.tab.own = id;
     await this.write(about, session, whole !== undefined && onlyWentOn(whole, session));
     if (id === this.present) this.whole = session;
@@ -218,7 +235,7 @@ export class SessionRepository implements SavedSessions {
 
   note(session: SessionFile): void {
     const about = this.describe(this.present, session);
-    this.backups.put(about, session);
+    if (!this.isUnread || !about.disposable) this.backups.put(about, session);
   }
 
   leave(place?: string, origin?: Origin): string | undefined {
@@ -250,9 +267,15 @@ export class SessionRepository implements SavedSessions {
   }
 
   private async entries(): Promise<readonly SavedSession[]> {
-    const all = (await this.sessionDatabase.all('about')) as readonly SavedSession[];
-    if (all.some(({ id }) => id === LEGACY_ID)) return all;
-    return [...all, ...tryEntry(LEGACY_ID, 0, await this.sessionDatabase.get('sessions', LEGACY_ID))];
+    try {
+      const all = (await this.sessionDatabase.all('about')) as readonly SavedSession[];
+      const hasLegacy = all.some(({ id }) => id === LEGACY_ID);
+      const legacy = hasLegacy ? [] : tryEntry(LEGACY_ID, 0, await this.sessionDatabase.get('sessions', LEGACY_ID));
+      this.readError = undefined;
+      return [...all, ...legacy];
+    } catch (error) {
+      throw (this.readError = error as Error);
+    }
   }
 
   /** Adds the sessions whose latest state never reached the database, and sorts the latest first. */

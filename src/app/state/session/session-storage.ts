@@ -166,7 +166,7 @@ function claims(page: BrowserPage): (id: string) => Promise<boolean> {
 }
 
 /** Saved sessions in IndexedDB. */
-export const browserSessions = (page: BrowserPage = window): SavedSessions =>
+export const browserSessions = (page: BrowserPage = window, hasVisited = false): SavedSessions =>
   new SessionRepository(indexedDb(), {
     nowMs: () => Date.now(),
     freshId: () => `${Date.now().toString(36)}-${Math.random().toString(36).slice(2, 8)}`,
@@ -178,6 +178,7 @@ export const browserSessions = (page: BrowserPage = window): SavedSessions =>
       keys: () => Object.keys(page.localStorage),
     },
     tab: tabMemory(page),
+    hasVisited,
     onWork: requestPersistentStorage,
   });
 

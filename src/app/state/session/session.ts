@@ -15,11 +15,11 @@ import {
 import { Connection } from './connection.ts';
 import { Crashes } from './crashes.ts';
 import type { HostPort } from './host-port.ts';
-import { accepted, foundInLink, foundLast, foundSaved, originOfLink, standsAlone } from './found.ts';
-import { afterReset, notesOf, noticesOf, withCommands, withExitCode, withGiven } from './given.ts';
+import { findLast, findLinked, findSaved, originOfLink, standsAlone } from './found.ts';
+import { afterReset, notesOf, noticesOf, Outbox, withCommands, withExitCode, withGiven } from './given.ts';
 import { Autosave } from './autosave.ts';
 import type { Next, Reset, SessionListener, SessionNotice, StartOptions, PageSurroundings } from './listener.ts';
-import { Replies } from './replies.ts';
+import { Replies, type Ending, type OnReset } from './replies.ts';
 import type { SavedSessions } from './saved-sessions.ts';
 import { Signing, withArrival } from './signing.ts';
 
@@ -34,23 +34,19 @@ export class Session {
   private port: HostPort | undefined;
   private listener: SessionListener | undefined;
   private readonly replies = new Replies();
-  private resets: ((left: SessionFile['commands']) => void)[] = [];
   /** Counts requests to open a session. Only the latest one is carried out. */
   private requests = 0;
   private branchNumber = 0;
   private current: SessionFile = freshSession();
   readonly keeper: Autosave;
   /** Whether the host on `port` has sent its first reset. */
-  private hasWorld = false;
+  hasWorld = false;
   private plays = false;
   private readonly crashes = new Crashes();
   private readonly signing = new Signing();
   private playsAfterReset = true;
   private attached = false;
-  /** Messages queued until the host is ready. */
-  private readonly early: ViewerMessage[] = [];
-  /** Commands that were sent to the host but aren't logged yet. */
-  private readonly given: SimulationCommand[] = [];
+  readonly outbox = new Outbox();
   private readonly notify = (notice: SessionNotice): void => this.listener?.notice(notice);
   private readonly connection = new Connection(this.notify);
   private readonly world: PageSurroundings;
@@ -68,25 +64,24 @@ export class Session {
 
   /** The session file that reproduces the run so far, with pending commands at the end of its log. */
   get file(): SessionFile {
-    const unheard = this.early.flatMap((said) => (said.type === 'command' ? [said.command] : []));
-    return withGiven(this.current, [...this.given, ...unheard]);
+    return withGiven(this.current, this.outbox.unlogged);
   }
 
   /** Opens the link's session, the server's, the saved one or a new one. `isResuming` takes the saved one, paused. */
   async open(hash: string, isResuming = false): Promise<void> {
     if (this.world.attach && !isResuming && !standsAlone(hash)) return this.attach();
     const request = ++this.requests;
-    const asked =
-      (await this.world.named?.(hash)) ?? (await accepted(await foundInLink(hash), this.saved, this.notify));
-    const linked = asked && (await this.world.admits?.(asked)) !== false ? asked : undefined;
+    const linked = await findLinked(this.world, hash, this.notify);
     if (request !== this.requests) return;
     if (this.world.attach && !isResuming && !linked) return this.attach();
     if (!linked && this.port) return;
-    const last = linked ? undefined : await foundLast(this.world.saved);
-    const session = linked ?? (await accepted(last, this.saved, this.notify)) ?? this.world.first ?? freshSession();
+    const last = linked ? undefined : await findLast(this.saved, this.notify);
     if (request !== this.requests) return;
+    if (last?.error)
+      return this.notify({ about: 'unread', error: last.error, retry: () => this.open(hash, isResuming) });
+    const session = linked ?? last?.session ?? this.world.first ?? freshSession();
     // Don't overwrite an unreadable session, because a newer Kubeglass may read it. A linked one gets a new ID.
-    if (last?.checked.ok === false) this.keeper.leave();
+    if (last && !last.session) this.keeper.leave();
     if (linked) this.leaveFor(session, { origin: originOfLink(hash) });
     this.load(session, { paused: isResuming });
     // Save right away, because the page removes the link from the URL after opening it.
@@ -130,14 +125,13 @@ export class Session {
     this.playsAfterReset = false;
     const port = this.world.attach!({
       message: (message) => void (this.port === port && this.receive(message)),
-      failed: () => void (this.port === port && this.lost()),
+      failed: () => {
+        if (this.port !== port) return;
+        this.hangUp(true);
+        this.connection.lost(() => this.attached && this.attach());
+      },
     });
     this.port = port;
-  }
-
-  private lost(): void {
-    this.hangUp(true);
-    this.connection.lost(() => this.attached && this.attach());
   }
 
   /** Starts another session. The current one is paused until the new one is ready, so `cancel` can return to it. */
@@ -156,9 +150,8 @@ export class Session {
 
   /** Starts a saved session. If it is unreadable, notifies the user and returns false. */
   async startSaved(id: string, options?: StartOptions): Promise<boolean> {
-    const { session, place } = await this.world.saved.read(id);
-    const taken = await accepted(await foundSaved(session), this.saved, this.notify);
-    if (taken && id !== this.saved.present) this.start(taken, { ...options, place });
+    const taken = await findSaved(this.saved, id, this.notify, () => this.startSaved(id, options));
+    if (taken && id !== this.saved.present) this.start(taken.session, { ...options, place: taken.place });
     return taken !== undefined;
   }
 
@@ -167,8 +160,14 @@ export class Session {
     return this.next?.session ?? this.current;
   }
 
+  /** Identifies the host of the `wanted` session. Undefined until a session is opened. */
+  get destination(): object | undefined {
+    return this.next?.port ?? this.port;
+  }
+
   /** Call this before another session takes over, so that it is never saved over the one that is open. */
   private leaveFor(session: SessionFile, { place, origin, detour }: StartOptions = {}): void {
+    this.replies.endReplay('canceled');
     if (detour) return this.keeper.hold(detour === 'begin');
     const id = this.keeper.leave(place, origin && { kind: origin, commands: session.commands.length });
     if (id !== undefined && place === undefined) this.listener?.notice({ about: 'kept', id });
@@ -200,7 +199,7 @@ export class Session {
       },
       failed: (reason) => {
         if (this.next?.port === port) this.giveUp({ about: 'not-started', message: reason });
-        else if (this.port === port) this.recover(reason, withGiven(this.current, this.given));
+        else if (this.port === port) this.recover(reason, withGiven(this.current, this.outbox.given));
       },
     });
     port.post({ type: 'start', session });
@@ -238,8 +237,8 @@ export class Session {
 
   /** Sends a message, or queues it until the host is ready. A script can send commands while the page loads. */
   private say(message: ViewerMessage): void {
-    if (!this.hasWorld) return void this.early.push(message);
-    if (message.type === 'command' && !this.attached) this.given.push(message.command);
+    if (!this.hasWorld) return void this.outbox.early.push(message);
+    if (message.type === 'command' && !this.attached) this.outbox.given.push(message.command);
     this.port?.post(message);
   }
 
@@ -272,14 +271,12 @@ export class Session {
 
   /**
    * Rewinds to `atUs` and continues from there, or replays `future` to its end. Set `resend` if the page no longer has
-   * that history. Resolves, once the host is there, to the previous log, including commands given during the replay.
+   * that history. It's done once the page has the new branch's cluster. Call this only in a turn of the action queue.
    */
-  branch(atUs: number, future?: SavedBranch, resend = false): Promise<SessionFile['commands']> {
+  branch(atUs: number, future: SavedBranch | undefined, resend: boolean, onReset: OnReset): Promise<Ending> {
     this.playsAfterReset = false;
-    return new Promise((resolve) => {
-      this.resets.push(resolve);
-      this.port?.post({ type: 'branch', atUs, ...(future ? { future } : {}), ...(resend ? { resend } : {}) });
-    });
+    const message = { type: 'branch', atUs, ...(future ? { future } : {}), ...(resend ? { resend } : {}) } as const;
+    return this.replies.replayed(onReset, () => this.port?.post(message));
   }
 
   /** Cancels a start or replay and returns to the previous state, or to a new session if there was none. */
@@ -300,7 +297,7 @@ export class Session {
         return this.frame(message, this.port);
       case 'logged':
         this.signing.logged();
-        this.given.shift();
+        this.outbox.given.shift();
         this.current = withCommands(this.current, [message.entry]);
         void this.saveNow();
         return this.listener?.logged(message.entry);
@@ -312,6 +309,8 @@ export class Session {
         return this.replies.take(message);
       case 'progress':
         return this.listener?.progress(message);
+      case 'abandoned':
+        return this.replies.endReplay(message.ending);
       case 'hung':
         return this.listener?.notice({ ...message, about: 'hung' });
       case 'download':
@@ -324,7 +323,7 @@ export class Session {
   /** Browsers remember a failed `import()` for as long as the worker lives, so trying again takes a new one. */
   private restart(): void {
     const paused = !(this.hasWorld ? this.plays : this.playsAfterReset);
-    if (this.isOwn) this.replace(withGiven(this.current, this.given), { paused });
+    if (this.isOwn) this.replace(withGiven(this.current, this.outbox.given), { paused });
   }
 
   private reset(message: Reset): void {
@@ -338,8 +337,8 @@ export class Session {
     for (const notice of notices) this.listener?.notice(notice);
     if (this.attached) this.connection.there(message.readOnly === true);
     if (this.playsAfterReset) this.clock({ type: 'play' });
-    for (const said of this.early.splice(0)) this.say(said);
-    for (const resolve of this.resets.splice(0)) resolve(left);
+    for (const said of this.outbox.early.splice(0)) this.say(said);
+    this.replies.takeReset(left);
     void this.saveNow();
   }
 
@@ -354,6 +353,7 @@ export class Session {
       if (!this.attached) this.keeper.soon();
     }
     this.listener?.frame(frame);
+    if (!frame.isPartial) this.replies.endReplay('done');
     this.world.nextFrame(acknowledge);
   }
 
@@ -380,8 +380,8 @@ export class Session {
     this.port = undefined;
     if (this.hasWorld) this.replies.interrupt('the simulation was restarted before the reply arrived');
     this.hasWorld = false;
-    this.given.length = 0;
-    this.resets = [];
+    this.outbox.given.length = 0;
+    this.replies.endReplay('failed');
   }
 
   saveNow(): Promise<void> {

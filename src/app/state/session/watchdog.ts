@@ -58,6 +58,8 @@ export class WatchedPort implements HostPort {
       this.session = withCommands(session, [message.entry]);
     } else if (message.type === 'reset') this.session = afterReset(session, message);
     else if (message.type === 'frame') this.session = { ...session, playheadUs: message.nowUs };
+    // This reset is the new worker's first, and no answer to a replay.
+    if (message.type === 'reset' && this.restart) this.listener.message({ type: 'abandoned', ending: 'failed' });
     this.listener.message(message);
     if (message.type === 'reset') this.restart?.done();
   }

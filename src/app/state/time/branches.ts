@@ -5,12 +5,30 @@ import {
   type SimulationCommand,
   withoutExitCode,
 } from '../../../protocol/index.ts';
-import { beforeReplacing } from '../session/index.ts';
+import { beforeReplacing, type Ending } from '../session/index.ts';
 import { backUp } from '../storage/backup.ts';
 import type { Store } from '../store.ts';
 import type { GhostLane } from './playback.ts';
 import { wordsOf } from '../commands/command-words.ts';
 import { hadNoEffect } from '../commands/no-effect.ts';
+import type { Turn } from '../commands/queue.ts';
+
+type Log = readonly LoggedCommand[];
+
+/** A replay that leaves the present. */
+interface Move {
+  /** The page keeps its history up to this time. Without a `future`, the replay ends there. */
+  readonly atUs: number;
+  readonly future?: SavedBranch;
+  /** Stops the clock, and gets the whole history again. */
+  readonly rewinds?: boolean;
+  /** Whether the branch that is left stays as a ghost lane. By default, it does. */
+  readonly keeps?: ((left: Log) => boolean) | undefined;
+  /** The ghost lane that becomes the present. */
+  readonly replaces?: number;
+  /** Called as soon as the new branch is the present, with the ID of the one that was left. */
+  readonly onArrival?: (leftId: number) => void;
+}
 
 const keyOf = (entry: LoggedCommand): string => JSON.stringify(withoutExitCode(entry));
 
@@ -64,10 +82,6 @@ export class Branches {
   private readonly joined = new Set<string>();
   /** The logs that this page has backed up, by the id of the session that they belonged to. */
   private readonly backedUp = new Map<string, (readonly LoggedCommand[])[]>();
-  /** The fork that is being replayed. A command that is given meanwhile runs in the same new branch. */
-  private forking: Promise<void> | undefined;
-  /** While another branch is replayed, the commands that wait for it. */
-  private waiting: (() => void)[] | undefined;
 
   constructor(store: Store) {
     this.store = store;
@@ -80,96 +94,86 @@ export class Branches {
     return given > 0 ? (commands[given]?.atUs ?? Infinity) : 0;
   }
 
-  /** If the playhead is in the past, starts a new branch there and runs its clock. Call this before a command. */
-  async forkHere(): Promise<void> {
-    this.store.stepView.leave();
+  /** If the playhead is in the past, starts a new branch there and runs its clock. `command` is what follows. */
+  forkHere(command?: SimulationCommand): Turn {
+    return this.store.queue.add({ command, run: () => this.fork() });
+  }
+
+  private async fork(): Promise<Ending> {
+    const { store } = this;
+    const { playback, lesson, storyPlayer, session } = store;
+    store.stepView.leave();
     // In a class, a new branch would discard the students' work, so the command runs in the present.
-    if (this.store.isInClass) {
+    if (store.isInClass) {
       // As with a branch, the slide stays shown.
-      this.store.deck.state.setState({ live: true });
-      this.store.toPresent();
+      store.deck.state.setState({ live: true });
+      store.toPresent();
     }
-    const { playback, lesson, storyPlayer } = this.store;
-    // During an undo, the command would run in the branch that is being left, and seem to do nothing.
-    const { waiting } = this;
-    if (waiting && !this.forking && playback.getState().progress?.what === 'replay')
-      await new Promise<void>((resolve) => waiting.push(resolve));
     const { isReplaying, looksBack } = lesson.getState();
     if (looksBack || (isReplaying && storyPlayer.state.getState().scene)) {
       storyPlayer.over();
-      this.store.toPresent();
+      store.toPresent();
     }
-    const { playheadUs } = playback.getState();
-    playback.setState({ undone: [] });
-    this.store.forget(({ key }) => key === 'undone');
-    if (playheadUs === null) return;
-    if (this.forking) return this.forking;
-    const forget = (): void => {
-      stop();
-      this.forking = undefined;
+    const { playheadUs: atUs } = playback.getState();
+    const onArrival = (id: number): void => {
+      store.runInNewBranch();
+      const action = { label: 'goBack', run: () => void this.returnTo(id) } as const;
+      store.tell({ tone: 'info', key: 'forked', params: { us: atUs! }, action });
     };
-    // A canceled replay never resolves.
-    const stop = playback.subscribe(({ progress }, before) => before.progress && !progress && forget());
-    return (this.forking = this.fork(playheadUs).finally(forget));
+    // Until a session has loaded, the playhead is the previous cluster's.
+    const forks = atUs !== null && session.hasWorld;
+    const ending = forks ? await this.move((await session.whole()).commands, { atUs, onArrival }) : 'done';
+    if (ending !== 'done') return ending;
+    playback.setState({ undone: [] });
+    store.forget(({ key }) => key === 'undone');
+    return ending;
   }
 
-  private async fork(playheadUs: number): Promise<void> {
-    const { session, playback } = this.store;
-    const { commands } = await session.whole();
-    const ghost = await this.branch(this.ghost(commands, playheadUs), playheadUs);
-    this.store.runInNewBranch();
-    this.keep(
-      [...playback.getState().ghosts, ghost],
-      commands.filter(({ atUs }) => atUs <= playheadUs),
-    );
-    const action = { label: 'goBack', run: () => void this.returnTo(ghost.id) } as const;
-    this.store.tell({ tone: 'info', key: 'forked', params: { us: playheadUs }, action });
-  }
-
-  /** Replays the log to a time that is no longer in the page's history, and keeps the present as another branch. */
-  async replayTo(atUs: number): Promise<void> {
-    const { session, playback } = this.store;
-    this.store.toPresent();
-    this.store.clock({ type: 'pause' });
-    const { commands } = await session.whole();
-    const ghost = await this.branch(this.ghost(commands, atUs), atUs, undefined, true);
-    this.keep(
-      [...playback.getState().ghosts, ghost],
-      commands.filter((entry) => entry.atUs <= atUs),
-    );
+  /** Replays the log to a time that is no longer in the page's history, and pauses there. */
+  replayTo(atUs: number, keeps?: Move['keeps']): Turn {
+    return this.inTurn(() => ({ atUs, rewinds: true, keeps }), `rewind ${atUs}`);
   }
 
   /** Replays an edited log to its end. With `keepsPresent`, the present stays on the timeline as another branch. */
-  async rewrite(future: SavedBranch, keepsPresent: boolean): Promise<void> {
-    const { session, playback } = this.store;
-    const { commands } = session.file;
-    const keptUs = Math.min(commonPastUs(commands, future.commands), future.toUs, playback.getState().nowUs);
-    const present = await this.branch(this.ghost(commands, keptUs), keptUs, future);
-    const isKept = keepsPresent || present.commands.length > commands.length;
-    this.keep([...playback.getState().ghosts, ...(isKept ? [present] : [])], future.commands);
+  rewrite(edit: (commands: Log) => SavedBranch, keepsPresent: boolean): Turn {
+    return this.inTurn((commands) => ({ ...this.moveTo(edit(commands), commands), keeps: () => keepsPresent }));
   }
 
-  /** Leaves the present, which `ghost` describes. Resolves to `ghost` plus the commands given during the replay. */
-  private async branch(ghost: GhostLane, atUs: number, future?: SavedBranch, resends = false): Promise<GhostLane> {
-    const { session, playback } = this.store;
-    this.store.deck.keepMoments(ghost.commands, atUs);
-    // Another page could cancel a server's replay, which would leave commands waiting.
-    if (!session.isServed) this.waiting ??= [];
-    const commands = await session.branch(atUs, future, resends || atUs < playback.getState().earliestUs);
-    this.runWaiting();
-    if (commands.length <= ghost.commands.length) return ghost;
-    return { ...ghost, commands, toUs: Math.max(ghost.toUs, commands.at(-1)!.atUs) };
+  private moveTo({ commands, toUs }: SavedBranch, present: Log): Move {
+    const atUs = Math.min(commonPastUs(present, commands), toUs, this.store.playback.getState().nowUs);
+    return { atUs: Math.max(0, atUs), future: { commands, toUs } };
   }
 
-  /** Cancels a start or replay. Commands that were waiting for it run in the present. */
-  cancel(): void {
-    this.store.session.cancel();
-    this.runWaiting();
+  /** Queues a replay. `plan` gets the log as it is when its turn comes, and returns nothing if there's nothing to do. */
+  private inTurn(plan: (commands: Log) => Move | undefined | void, key?: string): Turn {
+    const run = async (): Promise<Ending> => {
+      const { commands } = await this.store.session.whole();
+      const move = plan(commands);
+      return move ? this.move(commands, move) : 'done';
+    };
+    return this.store.queue.add({ run, key });
   }
 
-  private runWaiting(): void {
-    for (const run of this.waiting ?? []) run();
-    this.waiting = undefined;
+  /** The page keeps its moment, step and slide until the host is in the new branch, so Cancel has none to restore. */
+  private async move(commands: Log, move: Move): Promise<Ending> {
+    const { store } = this;
+    const { session, playback, pausedToLook } = store;
+    const { atUs, future, rewinds = false, keeps, replaces, onArrival } = move;
+    const [{ nowUs, earliestUs, clock }, host] = [playback.getState(), session.destination];
+    store.deck.keepMoments(commands, atUs);
+    if (rewinds) session.clock({ type: 'pause' });
+    const ending = await session.branch(atUs, future, rewinds || atUs < earliestUs, (latest) => {
+      const log = latest.length >= commands.length ? latest : commands;
+      const left = { id: this.nextId++, fromUs: atUs, toUs: Math.max(nowUs, log.at(-1)?.atUs ?? 0), commands: log };
+      const others = playback.getState().ghosts.filter(({ id }) => id !== replaces);
+      const present = future?.commands ?? commands.filter((entry) => entry.atUs <= atUs);
+      if (rewinds) store.clock({ type: 'pause' });
+      else if (pausedToLook) store.runInNewBranch();
+      this.keep(keeps?.(log) === false ? others : [...others, left], present);
+      onArrival?.(left.id);
+    });
+    if (ending !== 'done' && rewinds && !clock.paused && host === session.destination) session.clock({ type: 'play' });
+    return ending;
   }
 
   /** Makes a command that just ran part of the same undo step as the one before it. */
@@ -195,48 +199,45 @@ export class Branches {
   }
 
   /** Undoes the last change by forking just before it. The branch with the command stays as a ghost lane. */
-  async undo(): Promise<void> {
-    if (this.store.isForTeacher('history')) return;
-    const { session, playback } = this.store;
-    const { commands } = await session.whole();
-    const index = this.lastStep(commands);
-    const last = commands[index];
-    if (!last) return this.store.tell({ tone: 'info', key: 'nothing-to-undo', params: {} });
-    this.store.toPresent();
-    const present = this.ghost(commands, last.atUs);
-    const { undone } = playback.getState();
-    const before = commands.slice(0, index);
-    const ghost = await this.branch(present, last.atUs - 1, { commands: before, toUs: last.atUs });
-    this.keep([...playback.getState().ghosts, ghost], before);
-    playback.setState({ undone: [...undone, ghost.id] });
-    // A slider's gesture is known by the value that it ended at.
-    const end = last.command.type === 'traffic' && commands.slice(index).findLast((one) => this.continuesGesture(one));
-    const what = last.command.type === 'import' ? { key: 'import-undone' } : { code: wordsOf((end || last).command) };
-    this.store.tell({ tone: 'info', key: 'undone', params: {}, ...what });
+  undo(): Turn {
+    const { store } = this;
+    return this.inTurn((commands) => {
+      if (store.isForTeacher('history')) return;
+      const index = this.lastStep(commands);
+      const last = commands[index];
+      if (!last) return store.tell({ tone: 'info', key: 'nothing-to-undo', params: {} });
+      // A slider's gesture is known by the value that it ended at.
+      const end =
+        last.command.type === 'traffic' && commands.slice(index).findLast((one) => this.continuesGesture(one));
+      const what = last.command.type === 'import' ? { key: 'import-undone' } : { code: wordsOf((end || last).command) };
+      const { undone, nowUs } = store.playback.getState();
+      const onArrival = (id: number): void => {
+        store.playback.setState({ undone: [...undone, id] });
+        store.tell({ tone: 'info', key: 'undone', params: {}, ...what });
+      };
+      const future = { commands: commands.slice(0, index), toUs: last.atUs };
+      return { atUs: Math.min(last.atUs - 1, nowUs), future, onArrival };
+    });
   }
 
   /** Returns to the branch that the last undo left. */
-  async redo(): Promise<void> {
-    const { undone } = this.store.playback.getState();
-    const id = undone.at(-1);
-    if (id === undefined) return;
-    await this.returnTo(id);
-    this.store.playback.setState({ undone: undone.slice(0, -1) });
+  redo(): Turn {
+    return this.inTurn((commands) => {
+      const { undone } = this.store.playback.getState();
+      const move = this.moveToGhost(undone.at(-1), commands);
+      return move && { ...move, onArrival: () => this.store.playback.setState({ undone: undone.slice(0, -1) }) };
+    });
   }
 
   /** Switches to an inactive branch. The current one becomes a ghost lane, unless it has no commands of its own. */
-  async returnTo(id: number): Promise<void> {
-    const { session, playback } = this.store;
-    const target = playback.getState().ghosts.find((ghost) => ghost.id === id);
-    if (!target) return;
-    this.store.toPresent();
-    const { nowUs } = playback.getState();
-    const { commands } = await session.whole();
-    const keptUs = Math.max(0, Math.min(commonPastUs(commands, target.commands), target.toUs, nowUs));
-    const future = { commands: target.commands, toUs: target.toUs };
-    const present = await this.branch(this.ghost(commands, keptUs), keptUs, future);
-    const left = isPartOf(present.commands, target.commands) ? [] : [present];
-    this.keep([...playback.getState().ghosts.filter((ghost) => ghost.id !== id), ...left], target.commands);
+  returnTo(id: number): Turn {
+    return this.inTurn((commands) => this.moveToGhost(id, commands));
+  }
+
+  private moveToGhost(id: number | undefined, present: Log): Move | undefined {
+    const ghost = this.store.playback.getState().ghosts.find((one) => one.id === id);
+    if (!ghost) return undefined;
+    return { ...this.moveTo(ghost, present), replaces: ghost.id, keeps: (left) => !isPartOf(left, ghost.commands) };
   }
 
   forget(id: number): void {
@@ -249,8 +250,6 @@ export class Branches {
   take(futures: readonly SavedBranch[]): void {
     const { playback, session } = this.store;
     const { ghosts: before, undone } = playback.getState();
-    this.forking = undefined;
-    this.waiting = undefined;
     const known = (future: SavedBranch): GhostLane | undefined =>
       before.find(({ commands }) => commands === future.commands);
     const ghosts = futures.map(
@@ -290,11 +289,5 @@ export class Branches {
         backUp(this.store, { version, seed, naming, revision, topology, commands, playheadUs }, 'future-kept');
       },
     });
-  }
-
-  /** Creates the ghost lane for the current branch, before leaving it. */
-  private ghost(commands: readonly LoggedCommand[], fromUs: number): GhostLane {
-    const { nowUs: toUs } = this.store.playback.getState();
-    return { id: this.nextId++, fromUs, toUs, commands };
   }
 }

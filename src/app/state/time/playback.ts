@@ -47,7 +47,9 @@ export interface PlaybackState {
   /** Whether the first frame has arrived. */
   readonly ready: boolean;
   /** Why the page has nothing of the open session's cluster yet, or null once a frame has brought it. */
-  readonly loading: 'starting' | 'restoring' | 'connecting' | null;
+  readonly loading: 'starting' | 'restoring' | 'connecting' | 'unread' | null;
+  /** While `loading` is `unread`, reads the saved session again. */
+  readonly readAgain?: () => void;
   /** Whether a student is viewing a class's shared cluster, where the teacher controls the clock, faults and history. */
   readonly isLocked: boolean;
   /** The last fixed speed that the user chose. It is kept here because a paused clock reports speed 0. */

@@ -1,5 +1,6 @@
 import { createStore } from 'zustand';
 import { commandMayWrite, isPast, type Store, wordsOf } from '../../../app/state/index.ts';
+import type { Turn } from '../../../app/state/commands/queue.ts';
 import type { CommandResult, LoggedCommand, SavedBranch } from '../../../protocol/index.ts';
 import { SECOND_US } from '../../../protocol/time.ts';
 import { experimentOf, SAMPLE, without, withSample } from '../logic/log.ts';
@@ -25,6 +26,11 @@ const ELECTION_US = 3_000_000;
 const MAX_SAMPLE_REPLICAS = 6;
 
 const isUsers = (entry: LoggedCommand): boolean => !experimentOf(entry) && commandMayWrite(entry.command);
+
+type Log = readonly LoggedCommand[];
+
+const arrives = (replay: Turn): Promise<boolean> =>
+  replay.ended({ done: () => true, canceled: () => false, failed: () => false });
 
 /** Runs one experiment at a time in the page's cluster, and undoes each before the next. */
 export class Runner {
@@ -77,15 +83,14 @@ export class Runner {
   /** Resolves once the experiment has started. Its result appears in `state`, unless the user changes the cluster. */
   async start(id: ExperimentId): Promise<void> {
     const { store, state } = this;
-    if (question.getState().isRewinding) return;
-    await store.branches.forkHere();
+    if (!(await arrives(store.branches.forkHere()))) return;
     const { [id]: _, ...results } = this.results;
     const earlier = earlierAnswers(state.getState(), situationOf(store));
-    await this.undo();
+    if (!(await this.undo())) return;
     const [first] = pulledParts(store);
     if (first && this.needsSample(id)) {
       const replicas = Math.min(MAX_SAMPLE_REPLICAS, store.world.machinesByRole.count('worker'));
-      await this.replay(withSample(store.session.file.commands, first.sinceUs, replicas), true);
+      if (!(await this.replay((log) => withSample(log, first.sinceUs, replicas), true))) return;
     }
     state.setState({ situation: situationOf(store), results, earlier });
     const trial = experiments[id](this.scene);
@@ -94,38 +99,28 @@ export class Runner {
     this.finish(id, { works: undefined, why, values: {} });
   }
 
-  /** Takes the last experiment out of the session. Whatever the user did since then stays. */
-  async undo(): Promise<void> {
+  /** Takes the last experiment out of the session. Whatever the user did since then stays. False if that didn't happen. */
+  async undo(): Promise<boolean> {
     this.cancel();
     const { commands } = await this.store.session.whole();
     const { leftover } = this;
-    if (leftover && !question.getState().isRewinding)
-      await this.replay(without(this.store.session.file.commands, leftover), leftover.atUs < commands.at(-1)!.atUs);
+    if (!leftover) return true;
+    const index = this.store.session.file.commands.indexOf(leftover);
+    return this.replay((log) => without(log, log[index]!), leftover.atUs < commands.at(-1)!.atUs);
   }
 
-  private async replay({ commands, toUs }: SavedBranch, keepsPresent: boolean): Promise<void> {
-    const { branches, playback } = this.store;
-    const stoppedUs =
-      commands.findLast(({ command }) => command.type === 'fault' && command.fault === 'stop')?.atUs ?? 0;
-    const future = { commands, toUs: Math.max(toUs, stoppedUs + ELECTION_US) };
+  private async replay(edit: (log: Log) => SavedBranch, keepsPresent: boolean): Promise<boolean> {
+    // Both would be planned for the log as it is now.
+    if (question.getState().isRewinding) return false;
+    const settled = (log: Log): SavedBranch => {
+      const { commands, toUs } = edit(log);
+      const stop = commands.findLast(({ command }) => command.type === 'fault' && command.fault === 'stop');
+      return { commands, toUs: Math.max(toUs, (stop?.atUs ?? 0) + ELECTION_US) };
+    };
     question.setState({ isRewinding: true });
-    this.store.toPresent();
-    try {
-      await branches.rewrite(future, keepsPresent);
-      // The replayed state arrives with the next frame.
-      const { branch } = playback.getState();
-      await new Promise<void>((resolve) => {
-        const check = (state = playback.getState()): void => {
-          if (state.nowUs < future.toUs && state.branch === branch) return;
-          stop();
-          resolve();
-        };
-        const stop = playback.subscribe(check);
-        check();
-      });
-    } finally {
-      question.setState({ isRewinding: false });
-    }
+    const isDone = await arrives(this.store.branches.rewrite(settled, keepsPresent));
+    question.setState({ isRewinding: false });
+    return isDone;
   }
 
   private watch(running: Running): void {

@@ -41,7 +41,7 @@ test('an experiment is found in the log, so it is undone after a reload too', as
   await lab.stop('kube-scheduler');
   const pods = store.world.readyPods.keys('').toSorted();
   await lab.answers(['replaced']);
-  await lab.finish(new Runner(store).undo());
+  await lab.finish(new Runner(store).undo().then((isDone) => expect(isDone).toBe(true)));
   expect(store.world.readyPods.keys('').toSorted()).toEqual(pods);
   expect(wordsOf(store.session.file.commands.at(-1)!.command)).toContain('stop');
 });

@@ -5,6 +5,7 @@ import { situationOf } from '../page/pulled.ts';
 import { Runner } from '../page/runner.ts';
 import { savedResults } from '../page/saved-results.ts';
 import { openLab } from './lab.ts';
+import { replayed } from '../../../../tests/harness/wait.ts';
 
 test('results are still there after a reload has replayed the session', async () => {
   const lab = await openLab(shop);
@@ -36,7 +37,7 @@ test("rewinding a node's failure takes back the results that depended on it", as
   await run({ type: 'fault', fault: 'power-off', target: 'node-1' });
   await answers(['kubectl']);
   expect(Object.keys(runner.results)).toEqual(['users', 'kubectl']);
-  await finish(store.branches.replayTo(beforeUs));
+  await finish(replayed(store.branches.replayTo(beforeUs)));
   await wait(1);
   expect(Object.keys(runner.results)).toEqual(['users']);
 });

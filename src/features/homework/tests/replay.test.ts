@@ -6,6 +6,7 @@ import { fakeStorage } from '../../../../tests/harness/fake-browser.ts';
 import { lessonFrom, webLesson } from '../../../../tests/harness/lessons.ts';
 import { openTab, type Tab } from '../../../../tests/harness/tab.ts';
 import { graded } from './student.ts';
+import { replayed } from '../../../../tests/harness/wait.ts';
 
 beforeEach(() => void vi.stubGlobal('localStorage', fakeStorage()));
 afterEach(() => vi.unstubAllGlobals());
@@ -69,7 +70,7 @@ test('the grader confirms what the page passed, after rewinds, a reload and an u
   await tab.until(isSetUp);
   expect(gradeOf(tab, player)).toEqual([3]);
   // Undoing the setup during the wait performs it again.
-  await finish(tab, tab.store.branches.undo());
+  await finish(tab, replayed(tab.store.branches.undo()));
   await tab.until(isSetUp);
   player.skip();
   await reach(tab, player, 3);

@@ -7,6 +7,7 @@ import { freshSession } from '../../../protocol/index.ts';
 import { fakeStorage } from '../../../../tests/harness/fake-browser.ts';
 import { builtInLesson, lessonFrom, webLesson } from '../../../../tests/harness/lessons.ts';
 import { openTab, type Tab } from '../../../../tests/harness/tab.ts';
+import { replayed } from '../../../../tests/harness/wait.ts';
 
 /** What a browser keeps of a page that is closed. */
 const kept = new Map<string, string>();
@@ -201,9 +202,8 @@ test("a step's setup runs once and isn't counted as the learner's action, and Un
   expect(JSON.stringify(tab.store.session.file.commands).match(/configmap once/g)).toHaveLength(1);
   expect(player.rewindTarget).toBe(1);
   let undone = false;
-  void tab.store.branches
-    .undo()
-    .then(() => tab.store.branches.undo())
+  void replayed(tab.store.branches.undo())
+    .then(() => replayed(tab.store.branches.undo()))
     .then(() => (undone = true));
   await tab.until(() => undone);
   expect(player.state.getState().at).toBe(1);

@@ -6,6 +6,7 @@ import { store } from '../../../app/state/index.ts';
 import { packText } from '../../../protocol/text/packed-text.ts';
 import { lesson, lessonShows, pressInLesson, says } from './lesson-page.ts';
 import { Interrupted } from '../../../app/state/session/index.ts';
+import { replayed } from '../../../../tests/harness/wait.ts';
 
 const source = `---
 kubeglass: 1
@@ -84,7 +85,7 @@ test('a goal is solved in its manifest, and waits for Next with the results befo
   await solve();
   await lessonShows('ConfigMap color- sky: red+ sky: blue');
   expect(['Before your change', 'With your change'].map(outputOf)).toEqual(['red', 'blue']);
-  await app.finish(store().branches.undo());
+  await app.finish(replayed(store().branches.undo()));
   await says('Make it blue');
   await solve();
   await pressInLesson('Next');

@@ -1,9 +1,10 @@
-import { useEffect, useState } from 'react';
+import { useState } from 'react';
 import { useStore } from 'zustand';
 import { shop, type OwnBookmark } from '../../../protocol/index.ts';
 import { randomSeed } from '../../../app/state/activities/start-shop.ts';
 import { startAndWait } from './deck-clusters.ts';
 import { parseSessionFile } from '../../../protocol/sessions/session-file.ts';
+import { useSavedList } from '../../../app/kit/useSavedList.tsx';
 import { store } from '../../../app/state/index.ts';
 import { useLanguage, useTexts } from '../../../app/i18n/index.ts';
 import { openRail } from '../../../app/shell/column/panes.ts';
@@ -27,7 +28,6 @@ interface SavedDeck {
 /** The saved sessions that have slides, the latest first. */
 async function savedDecks(): Promise<SavedDeck[]> {
   const { session } = store();
-  await session.saveNow();
   const entries = (await session.saved.list()).filter(({ disposable }) => !disposable);
   const files = await Promise.all(entries.map(({ id }) => session.saved.peek(id).then(parseSessionFile)));
   return files.flatMap((file, at) =>
@@ -52,10 +52,8 @@ export function TeachSlides() {
   const [{ t }, { t: tSessions }] = [useTexts('teachSlides'), useTexts('sessions')];
   const language = useLanguage();
   const [isChoosing, setChoosing] = useState(false);
-  const [decks, setDecks] = useState<readonly SavedDeck[]>([]);
+  const { list: decks, status } = useSavedList(savedDecks);
   const hasSlides = useStore(store().playback, (state) => state.ownBookmarks.length > 0);
-  // The list of sessions reports why they can't be read.
-  useEffect(() => void savedDecks().then(setDecks, () => undefined), []);
   const actions = [
     { label: t('open'), run: browse },
     { label: t('present'), run: (key: string) => presentOnceOpen(() => presentLesson(key)) },
@@ -69,6 +67,7 @@ export function TeachSlides() {
       <Button onClick={() => pickLesson((key) => void browse(key))}>{t('file')}</Button>
       <Button onClick={() => void startDeck()}>{t('make')}</Button>
       {hasSlides && <Button onClick={() => openRail('slides')}>{t('edit')}</Button>}
+      {status}
       {decks.map(({ id, slides, savedAtMs }) => (
         <button key={id} type="button" className="link teach__deck" onClick={() => void browseSaved(id)}>
           {tSessions('slides', { count: slides.length, first: slides[0]!.name })} ·{' '}

@@ -13,17 +13,20 @@ export async function pressButton(store: Store, block: CodeBlock): Promise<void>
   const { deck, branches } = store;
   const action = actionOf(block);
   if (action === undefined) return editManifest(block.text);
-  const { at } = deck.state.getState();
+  const { at, live = false, ran = 0 } = deck.state.getState();
   deck.state.setState({
     live: true,
     ran: commandsOn(deck.slides[at]!).findIndex(({ line }) => line === block.line) + 1,
   });
   store.replay.pause();
-  await branches.forkHere();
-  // The player starts the clock once the command is given. Until then, time would race past the slide's moment.
-  if (store.session.isServed) store.runInNewBranch();
-  else store.clock({ type: 'pause' });
-  performVisibly(store, action);
+  const done = (): void => {
+    // The player starts the clock once the command is given. Until then, time would race past the slide's moment.
+    if (store.session.isServed) store.runInNewBranch();
+    else store.clock({ type: 'pause' });
+    performVisibly(store, action);
+  };
+  const restore = (): void => deck.state.setState({ live, ran });
+  await branches.forkHere().ended({ done, canceled: restore, failed: restore });
 }
 
 /** Presses the slide's Run or Apply button at `index`. Resolves to false if there is none. */

@@ -2,13 +2,14 @@ import type { Store } from '../../../app/state/index.ts';
 import type { LoggedCommand, OwnBookmark, SessionFile, SlideCluster } from '../../../protocol/index.ts';
 import { backUp } from '../../../app/state/storage/backup.ts';
 import { withClusters } from '../../../app/state/activities/slide-clusters.ts';
+import type { Turn } from '../../../app/state/commands/queue.ts';
 import { isPrefix } from '../../../app/state/time/branches.ts';
 import { hasWork } from '../../../app/state/session/user-work.ts';
 import { beforeReplacing, type StartOptions } from '../../../app/state/session/index.ts';
 import { hasFirstFrame, startSession, when } from '../../../app/state/time/waiting.ts';
 
-/** A replay that has stopped without a result for this long in real time was canceled. */
-const CANCELED_MS = 1_000;
+/** How often an advance is asked for again, in real time. */
+const REPEAT_MS = 1_000;
 
 type Log = readonly LoggedCommand[];
 
@@ -35,17 +36,9 @@ export const contains = (whole: SlideCluster, part: SlideCluster): boolean =>
 export const openCluster = async ({ deck, session }: Store): Promise<SlideCluster> =>
   deck.cluster((await session.whole()).commands);
 
-/** Resolves to true when the replay has ended, or to false if the user canceled it. */
-function unlessCanceled({ playback }: Store, replay: Promise<unknown>): Promise<boolean> {
-  return new Promise((resolve, reject) => {
-    let timer: ReturnType<typeof setTimeout> | undefined;
-    const stop = playback.subscribe((state, before) => {
-      if (state.progress || state.branch !== before.branch) clearTimeout(timer);
-      else if (before.progress) timer = setTimeout(() => (stop(), resolve(false)), CANCELED_MS);
-    });
-    replay.finally(() => (stop(), clearTimeout(timer))).then(() => resolve(true), reject);
-  });
-}
+/** Resolves to whether a replay got to its end. Otherwise the page is where it was. */
+export const replayed = (replay: Turn): Promise<boolean> =>
+  replay.ended({ done: () => true, canceled: () => false, failed: () => false });
 
 /** The commands that depend on nothing outside the simulation, so the page can give them again. */
 const REPEATABLE = /^(fault|traffic|stand-in|apply|delete-manifest|kubectl|terminal)$/;
@@ -70,7 +63,7 @@ export async function advance(store: Store, toUs: number): Promise<boolean> {
   const goOn = (): void => void (session.isServed || session.clock({ type: 'advance', toUs }));
   goOn();
   // Pausing the clock in the meantime would cancel the advance.
-  const timer = setInterval(goOn, CANCELED_MS);
+  const timer = setInterval(goOn, REPEAT_MS);
   // Every reset brings a new topology object.
   await when(store, (state) => state.nowUs >= toUs || state.topology !== topology || session.isServed);
   clearInterval(timer);
@@ -91,19 +84,14 @@ export async function runOn(store: Store, { commands }: SlideCluster, toUs: numb
 }
 
 /** Switches to another branch of the open session. */
-async function switchBranch(store: Store, cluster: SlideCluster): Promise<boolean> {
+function switchBranch(store: Store, cluster: SlideCluster): Promise<boolean> {
   const { playback, branches, session } = store;
   const find = () => playback.getState().ghosts.find(({ commands }) => shows(commands, cluster));
   if (!find())
     branches.take([...(session.file.futures ?? []), { commands: cluster.commands, toUs: cluster.playheadUs }]);
-  const { id, toUs } = find()!;
   // Pause so that the branch stays at the time where it was left.
   store.clock({ type: 'pause' });
-  if (!(await unlessCanceled(store, branches.returnTo(id)))) return false;
-  // The page stays at the fork until the next frame. Until then, later slides would seem to be in the future.
-  const { branch } = playback.getState();
-  await when(store, (state) => state.nowUs >= toUs || state.branch !== branch);
-  return true;
+  return replayed(branches.returnTo(find()!.id));
 }
 
 /**
@@ -149,22 +137,12 @@ export async function goToCluster(store: Store, cluster: SlideCluster): Promise<
  * Replays the open cluster, which the slide at `index` shows, only up to `toUs`. That time becomes the present, and the
  * slides keep the rest of the log. Resolves to false if the user canceled.
  */
-export async function replayUpTo(store: Store, index: number, toUs: number): Promise<boolean> {
+export function replayUpTo(store: Store, index: number, toUs: number): Promise<boolean> {
   const { deck, session } = store;
   deck.keepMoments(session.file.commands, 0);
   const cluster = withClusters(deck.slides)[index]!.cluster!;
   // Commands that were given after the end of the recording are kept as a branch.
-  if (!isPrefix(session.file.commands, cluster.commands)) return replayed(store, store.branches.replayTo(toUs));
-  store.clock({ type: 'pause' });
-  const commands = cluster.commands.filter(({ atUs }) => atUs <= toUs);
-  return replayed(store, session.branch(toUs, { commands, toUs }, true));
-}
-
-/** Waits for a replay that replaces the page's history, and for that history. Resolves to false if the user canceled. */
-export async function replayed(store: Store, replay: Promise<unknown>): Promise<boolean> {
-  if (!(await unlessCanceled(store, replay))) return false;
-  await when(store, () => hasFirstFrame(store));
-  return true;
+  return replayed(store.branches.replayTo(toUs, (left) => !isPrefix(left, cluster.commands)));
 }
 
 /** With the clock paused, a new command has the same time as the slides just made. They move to the µs before it. */

@@ -192,8 +192,8 @@ class DeckPlayer implements SlidePlayer {
     if (!shown || live || session.isServed || !isStill(deck.slides[at]!)) return replay.toggle();
     await this.inTurn(async () => {
       deck.state.setState({ live: true });
-      await branches.forkHere();
-      this.store.runInNewBranch();
+      if (await replayed(branches.forkHere())) this.store.runInNewBranch();
+      else deck.state.setState({ live: false });
     });
   }
 
@@ -296,7 +296,7 @@ class DeckPlayer implements SlidePlayer {
     if (needsPresent(slide) && isCut && latestUs < playback.getState().nowUs && !session.isServed)
       return replayUpTo(store, index, toUs);
     // The slides keep their log, so the next one returns to it.
-    if (atUs < playback.getState().earliestUs && !session.isServed) return replayed(store, branches.replayTo(toUs));
+    if (atUs < playback.getState().earliestUs && !session.isServed) return replayed(branches.replayTo(toUs));
     // A story is told from what happened after its moment.
     const untilUs = story && cluster ? cluster.playheadUs : toUs;
     // A shared clock may be someone else's to move.

@@ -16,6 +16,7 @@ import { audienceSlide } from '../../../protocol/teaching/slide-audience.ts';
 import { connectConcurrently, openTab, type Tab } from '../../../../tests/harness/tab.ts';
 import { arrowsOf } from '../page/arrows.ts';
 import '../../../../tests/harness/features.ts';
+import { replayed } from '../../../../tests/harness/wait.ts';
 
 const S = 1_000_000;
 const talk: SessionFile = {
@@ -146,7 +147,7 @@ test.each([
   const tab = await open(talk);
   const { store } = tab;
   await show(tab, 0);
-  await finish(tab, store.branches.forkHere());
+  await finish(tab, replayed(store.branches.forkHere()));
   store.runInNewBranch();
   await finish(tab, store.act({ type: 'terminal', terminal: 'page', input: `${line}\n` }));
   await tab.until(() => store.transcript.getState().records.at(-1)?.kind === 'prompt');

@@ -92,9 +92,19 @@ export class Viewers {
         return this.look();
       case 'command':
         return this.command(viewer, message.id, message.command);
+      case 'branch':
+        return void this.fork(viewer, message);
       default:
         if (!viewer.readOnly) this.steer(message);
     }
+  }
+
+  /** Any viewer can cancel the replay, or start another in its place. */
+  private async fork(viewer: Viewer, { atUs, future, resend }: ViewerMessage & { type: 'branch' }): Promise<void> {
+    const { run } = this.serverHost;
+    if (!viewer.readOnly) await this.serverHost.fork(atUs, future, resend);
+    if (run === this.serverHost.run)
+      viewer.send({ type: 'abandoned', ending: viewer.readOnly ? 'failed' : 'canceled' });
   }
 
   /** Responds to an invalid command with an error. */
@@ -157,13 +167,13 @@ export class Viewers {
     viewer.send({ type: 'result', id, result: { exitCode: 1, stdout: '', stderr, problems: [] } });
   }
 
-  private steer(message: Exclude<ViewerMessage, { type: 'ack' | 'frames' | 'ask' | 'look' | 'command' }>): void {
+  private steer(
+    message: Exclude<ViewerMessage, { type: 'ack' | 'frames' | 'ask' | 'look' | 'command' | 'branch' }>,
+  ): void {
     switch (message.type) {
       case 'start':
         for (const one of this.hooks) one.onSession?.(message.session);
         return void this.serverHost.restart(message.session);
-      case 'branch':
-        return void this.serverHost.fork(message.atUs, message.future, message.resend);
       case 'cancel':
         return this.serverHost.cancel();
       case 'clock':

@@ -15,7 +15,6 @@ import { lessonActions } from '../next/lesson-actions.ts';
 import { invitationOf } from '../next/invitations.ts';
 import { addShop } from '../next/shop.ts';
 import { tryNext } from '../next/try-next.ts';
-import { isRewinding } from '../retry.ts';
 import { anotherTry, endingOf, rewindsOf } from '../rewinds.ts';
 import { toldAction, type Situation } from '../situation.ts';
 import { DEMO_NODE } from '../usePullableNode.ts';
@@ -80,7 +79,7 @@ const attempt: Offer = (situation) => {
   const drain = actions.findLast(({ kind, atUs }) => /^(drain|cordon)$/.test(kind) && atUs >= (retry?.atUs ?? 0) - 1);
   const node = drain?.subjects[0]!.slice('nodes/'.length) ?? DEMO_NODE;
   const isReady = retry && !retry.fault && !retry.flaw && actions.every(({ result }) => result);
-  return isReady && !isRewinding() && hasPower(store().world, node) && powerOff(node, situation);
+  return isReady && hasPower(store().world, node) && powerOff(node, situation);
 };
 
 const needsAnotherTry = ({ topic, action, facts: { retry } }: Situation): boolean =>

@@ -67,7 +67,7 @@ export function retryFacts(
   const retry = retryIn(store);
   if (!retry || nowUs < retry.atUs - 1) return {};
   const { goal, atUs, failed, first } = retry;
-  const since = actions.filter((action) => !retry.isRewinding && action.atUs >= atUs - 1);
+  const since = actions.filter((action) => action.atUs >= atUs - 1);
   const pending = since.length === 0;
   if (goal === 'pull') return { invitesPull: pending };
   const fault = since.find(isFault);

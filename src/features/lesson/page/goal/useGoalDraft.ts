@@ -4,6 +4,7 @@ import { createStore } from 'zustand/vanilla';
 import { HOME } from '../../../../app/state/commands/home.ts';
 import { keepEdit, unsavedEdit } from '../../../../app/panels/terminal/unsaved-edits.ts';
 import { isPast, store } from '../../../../app/state/index.ts';
+import { inTurn } from '../../../../app/state/commands/act.ts';
 import { Interrupted } from '../../../../app/state/session/index.ts';
 import { isLoaded, when, whenLoaded } from '../../../../app/state/time/waiting.ts';
 import type { CommandResult, SimulationCommand } from '../../../../protocol/index.ts';
@@ -25,6 +26,8 @@ import { hasMistake } from './useMistake.ts';
 
 /** How often the text follows its source, in real time. */
 const FOLLOW_MS = 300;
+
+type Send = (command: SimulationCommand) => Promise<CommandResult | undefined>;
 
 interface DraftState extends Draft {
   readonly isPending: boolean;
@@ -52,7 +55,6 @@ class GoalDraft {
   readonly state;
   /** The source when the editor opened. */
   original = '';
-  isOpen = true;
   private readonly player: Player;
   private readonly manifest: GoalManifest;
   /** Identifies the goal in storage. */
@@ -62,6 +64,8 @@ class GoalDraft {
   private typed: string | undefined;
   /** The branch of the timeline that `base` is from. */
   private branch: number | undefined;
+  /** The length of the log with the last Apply. A shorter log no longer has that text. */
+  private appliedLength = 0;
   /** Without a stored text of its own, it must not remove one from another tab or from a backup. */
   private isKept: boolean;
 
@@ -97,9 +101,10 @@ class GoalDraft {
     if (source === undefined || !visit || this.isApplying || this.player.isRewinding) return;
     const { branch, nowUs } = store().playback.getState();
     // What was applied before the editor opened may have been typed in it.
-    if (this.original === '' && visit.acted) this.typed ??= source;
+    const { length } = store().session.file.commands;
+    if (this.original === '' && visit.acted) [this.typed, this.appliedLength] = [this.typed ?? source, length];
     this.original ||= source;
-    const isRewound = !visit.acted && branch !== this.branch;
+    const isRewound = (!visit.acted || length < this.appliedLength) && branch !== this.branch;
     // A rewind stops 1 µs before the step, when an object that the step waited for may not exist yet.
     if (nowUs > visit.us) this.branch = branch;
     const kept = { base: source, text: this.typed ?? source, conflicts: [] };
@@ -107,21 +112,22 @@ class GoalDraft {
   }
 
   /** Does nothing if there is a conflict that the learner hasn't seen. `send` runs the command that has the result. */
-  async apply(send: (command: SimulationCommand) => Promise<CommandResult | undefined>): Promise<void> {
-    const before = this.state.getState();
-    // A command would be lost with the branch that a rewind is replacing.
-    const waits = this.player.isRewinding || !isLoaded(store());
-    if (waits) {
-      while (this.player.isRewinding) await new Promise((resolve) => setTimeout(resolve, FOLLOW_MS));
-      await whenLoaded(store());
-      store().clock({ type: 'play' });
-      await clockMoved();
-    }
-    if (!this.isOpen) return;
+  async apply(send: Send): Promise<void> {
     store().storyPlayer.over();
     store().toPresent();
+    try {
+      // The commands depend on the cluster, so they're made only when it's their turn.
+      const [before, { step }] = [this.state.getState(), this.player];
+      const isAtGoal = (): boolean => this.player.step === step;
+      await inTurn(store(), { type: 'apply', manifest: before.text }, () => this.applyNow(before, send), isAtGoal);
+    } catch (error) {
+      if (!(error instanceof Interrupted)) throw error;
+    }
+  }
+
+  private async applyNow(before: DraftState, send: Send): Promise<void> {
     await this.follow();
-    const { text, conflicts, drift } = waits ? before : this.state.getState();
+    const { text, conflicts, drift } = this.state.getState();
     if (this.isApplying || conflicts.length + drift.length > before.conflicts.length + before.drift.length) return;
     // An invalid text hasn't followed the cluster, and kubectl would apply its valid objects.
     if (!isReadable(text)) return void (await send({ type: 'apply', manifest: text, dryRun: 'client' }));
@@ -133,6 +139,7 @@ class GoalDraft {
       const commands = applyCommands(this.manifest, text, store().world.tables);
       for (const command of commands.slice(0, -1)) await store().act(command);
       const result = await send(commands.at(-1)!);
+      this.appliedLength = store().session.file.commands.length;
       // It was interrupted, and the clock may now be paused.
       if (!result) return;
       // A command's result can arrive before the frame that has its changes.
@@ -141,8 +148,6 @@ class GoalDraft {
       if (this.manifest.file !== undefined) this.show({ base: text, text: latest, conflicts: [] });
       else if (result.exitCode === 0)
         this.show({ ...applied(this.manifest, store().world.tables, text), ...(latest !== text && { text: latest }) });
-    } catch (error) {
-      if (!(error instanceof Interrupted)) throw error;
     } finally {
       this.isApplying = false;
     }
@@ -175,13 +180,9 @@ class GoalDraft {
 export function useGoalDraft(player: Player, manifest: GoalManifest): DraftState & { readonly draft: GoalDraft } {
   const [draft] = useState(() => new GoalDraft(player, manifest));
   useEffect(() => {
-    draft.isOpen = true;
     void draft.follow();
     const timer = setInterval(() => void draft.follow(), FOLLOW_MS);
-    return () => {
-      draft.isOpen = false;
-      clearInterval(timer);
-    };
+    return () => clearInterval(timer);
   }, [draft]);
   return { ...useStore(draft.state), draft };
 }

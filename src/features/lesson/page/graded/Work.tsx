@@ -32,7 +32,7 @@ export function Work({ run }: { readonly run: AttemptController }) {
   useEffect(() => {
     if (!isOpen || task.step.choices || matchMedia('(pointer: coarse)').matches) return;
     requestFocus();
-    store().transcript.setState({ offered: '', runs: false, focuses: true });
+    store().transcript.setState({ offered: '', focuses: true });
   }, [isOpen, task]);
   return (
     <>

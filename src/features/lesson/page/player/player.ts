@@ -238,30 +238,27 @@ export class Player {
   }
 
   /** Rewinds to the start of a step. What happened since stays on the timeline as another branch. */
-  async rewindTo(index: number): Promise<void> {
+  rewindTo(index: number): Promise<void> {
     const us = this.playthrough.untouchedUs(index);
-    await this.replayTo(us);
-    this.returnTo(index, us);
+    return this.replayTo(us, () => this.returnTo(index, us));
   }
 
   /** Undoes what the learner did during a wait, and lets it go on from there. */
-  private async repeatWait(us: number): Promise<void> {
-    if (this.isRewinding) return;
+  private repeatWait(us: number): Promise<void> {
     const [{ answers }, { leftUs = us }] = [this.state.getState(), this.visits.at(-1)!];
-    await this.replayTo(us);
-    this.returnTo(this.playthrough.index, us);
-    this.state.setState({ answers });
-    if (!isTask(this.step!) || this.visits.at(-1)!.passedUs !== undefined) this.wait(Math.min(leftUs, us));
+    return this.replayTo(us, () => {
+      this.returnTo(this.playthrough.index, us);
+      this.state.setState({ answers });
+      if (!isTask(this.step!) || this.visits.at(-1)!.passedUs !== undefined) this.wait(Math.min(leftUs, us));
+    });
   }
 
-  private async replayTo(us: number): Promise<void> {
+  /** Calls `arrive` before any command that was entered meanwhile runs. A second rewind would start from stale steps. */
+  private async replayTo(us: number, arrive: () => void): Promise<void> {
+    if (this.isRewinding) return;
     this.isRewinding = true;
-    try {
-      this.store.storyPlayer.over();
-      await this.store.branches.replayTo(us);
-    } finally {
-      this.isRewinding = false;
-    }
+    const end = (): void => void (this.isRewinding = false);
+    await this.store.branches.replayTo(us).ended({ done: () => (end(), arrive()), canceled: end, failed: end });
   }
 
   /** Forgets the steps after a time, because another branch has replaced the commands that led to them. */

@@ -1,0 +1,33 @@
+import { useCallback, useEffect, useState, type ReactNode } from 'react';
+import { useTexts } from '../i18n/index.ts';
+import { store } from '../state/index.ts';
+import { Button } from '../ui/Button.tsx';
+
+interface SavedList<T> {
+  readonly list: readonly T[];
+  /** Says that the list is loading, or that it couldn't be read in full. Undefined once it's complete. */
+  readonly status: ReactNode | undefined;
+  readonly refresh: () => void;
+}
+
+/** Reads a list from the saved sessions, after saving the open one. `read` must not change. */
+export function useSavedList<T>(read: () => Promise<readonly T[]>): SavedList<T> {
+  const [{ t }, { t: tNotices }] = [useTexts('sessions'), useTexts('notices')];
+  const [state, setState] = useState<{ readonly list: readonly T[]; readonly error?: Error | undefined }>();
+  const refresh = useCallback(() => {
+    const { session } = store();
+    const show = (list: readonly T[], error = session.saved.readError): void => setState({ list, error });
+    void session
+      .saveNow()
+      .then(read)
+      .then(show, (error: Error) => show([], error));
+  }, [read]);
+  useEffect(refresh, [refresh]);
+  const problem = state?.error && (
+    <p role="alert">
+      {t('unreadable', { message: state.error.message })}{' '}
+      <Button onClick={() => (setState(undefined), refresh())}>{tNotices('tryAgain')}</Button>
+    </p>
+  );
+  return { list: state?.list ?? [], status: state ? problem : <p role="status">{t('loading')}</p>, refresh };
+}
