@@ -10,6 +10,7 @@ import type { Root } from 'react-dom/client';
 import { expect, onTestFailed, onTestFinished, vi } from 'vitest';
 import type { ScriptCommand, Scripting, ScriptState } from '../../src/app/scripting.ts';
 import { store, type Language } from '../../src/app/state/index.ts';
+import { when } from '../../src/app/state/time/waiting.ts';
 import type { CommandResult } from '../../src/protocol/index.ts';
 import { installBrowserApis, runAnimationFrame, type Size } from './app/browser-apis.ts';
 import { resetModuleStores } from './app/module-stores.ts';
@@ -159,7 +160,7 @@ export class App {
     await this.wait(6 * FRAME_MS);
   }
 
-  /** Loads the page and waits until its cluster is shown. A reload keeps the `state` of the history's entry. */
+  /** Loads the page and waits until its cluster is shown, or can't be read. A reload keeps the `state` of the history's entry. */
   async load(hash: string, state: unknown = null): Promise<void> {
     // A history step of the page that was closed takes two tasks, and must not land in the new one.
     for (let task = 0; task < 2; task++) await nextTask();
@@ -180,7 +181,8 @@ export class App {
           if (['pagehide', 'hashchange'].includes(type) || isPageListener(type, listener))
             target.removeEventListener(type, listener);
     };
-    await this.finish(kubeglass.when(({ ready }) => ready));
+    await this.finish(when(store(), ({ ready, loading }) => ready || loading === 'unread'));
+    if (store().playback.getState().ready) await this.state();
     await this.wait(2 * FRAME_MS);
   }
 

@@ -1,5 +1,6 @@
 import { fireEvent, screen } from '@testing-library/react';
 import { expect, test } from 'vitest';
+import { store } from '../../src/app/state/index.ts';
 import { findEarlier } from '../harness/app/offers.ts';
 import { playRandomly, playScript } from '../play/play.ts';
 import { readScreen } from '../play/screen.ts';
@@ -49,6 +50,24 @@ test("a write that etcd can't store isn't said to be on its way for long", async
     wait 2
   `);
   expect(screen.getByLabelText('Caption')).toHaveTextContent("Changes can't be stored in etcd.");
+});
+
+test('the tester acts on a slow host, cancels, and loses its storage', async () => {
+  await playScript(`
+    fault power-off node-2
+    wait 45
+    slowly undo
+    fault power-off node-1
+    press Cancel
+    slowly undo
+    type kubectl scale deployment/shop --replicas=4
+    finish the replay
+    reload without storage
+    break storage
+    fault power-off node-3
+    reload
+  `);
+  expect(store().world.poweredOff.keys('')).toEqual(['node-3']);
 });
 
 test("the tester selects the items of the guide's ⋯ menu", async () => {

@@ -1,8 +1,9 @@
 // Plays the whole page at random, with a user's default settings, and checks what it says after each step.
 import { openApp, type App } from '../harness/app.tsx';
 import { Finding } from './finding.ts';
+import { Ledger } from './ledger.ts';
 import { randomNumbers } from './random-numbers.ts';
-import { loadRegistries, sources, type Step } from './steps.ts';
+import { loadRegistries, sourcesNow, type Step } from './steps.ts';
 import { recordTexts } from './texts.ts';
 import { Visit } from './visit.ts';
 
@@ -16,8 +17,9 @@ type Chooser = (visit: Visit, index: number) => Move | 'skip' | undefined;
 async function randomSteps(seed: number, count: number): Promise<Chooser> {
   const random = await randomNumbers(seed);
   const pick = <T>(all: readonly T[]): T => all[Math.floor(random() * all.length)]!;
-  const tickets = Object.values(sources).flatMap((source) => Array.from({ length: source.weight }, () => source));
   return (visit, index) => {
+    const sources = sourcesNow();
+    const tickets = Object.values(sources).flatMap((source) => Array.from({ length: source.weight }, () => source));
     // Every third seed plays in Korean, and each one ends with a reload.
     const fixed = index === count ? sources['reload'] : index === 0 && seed % 3 === 0 && sources['language'];
     while (index <= count) {
@@ -34,7 +36,7 @@ const scriptedSteps =
   (lines: readonly string[]): Chooser =>
   (visit, index) => {
     if (index >= lines.length) return undefined;
-    for (const { steps, ownsClock = false } of Object.values(sources)) {
+    for (const { steps, ownsClock = false } of Object.values(sourcesNow())) {
       const step = steps(visit).find(({ line }) => line === lines[index]);
       if (step) return { ...step, ownsClock };
     }
@@ -49,6 +51,7 @@ export interface Outcome {
 
 export class Tester {
   private readonly app: App;
+  private readonly ledger = new Ledger();
   private hasPlayed = false;
 
   private constructor(app: App) {
@@ -75,7 +78,8 @@ export class Tester {
   private async play(choose: Chooser): Promise<Outcome> {
     if (this.hasPlayed) await this.app.startOver();
     this.hasPlayed = true;
-    const [visit, lines] = [new Visit(this.app), [] as string[]];
+    const [visit, lines] = [new Visit(this.app, this.ledger), [] as string[]];
+    this.ledger.clear();
     try {
       for (let index = 0; ; index++) {
         await visit.settle();
@@ -86,6 +90,9 @@ export class Tester {
         lines.push(step.line);
         await (step.ownsClock ? step.run() : visit.play(step.run));
       }
+      visit.speedUp();
+      await visit.settle();
+      await visit.check();
       await visit.askKubectl();
       return { lines, finding: undefined };
     } catch (error) {
@@ -94,6 +101,8 @@ export class Tester {
         lines,
         finding: error instanceof Finding ? error : new Finding('A step runs', String((error as Error).stack)),
       };
+    } finally {
+      visit.end();
     }
   }
 

@@ -14,6 +14,7 @@ import { actionItems } from '../../src/app/kit/gestures/menu-items.ts';
 import { targetAt } from '../../src/app/kit/gestures/targets.ts';
 import { isPast, store, type Target } from '../../src/app/state/index.ts';
 import { labelOf, moreButton } from '../harness/app/offers.ts';
+import { hasStalledReplay } from '../harness/app/worker.ts';
 import { READS, writes } from './lines.ts';
 import type { Visit } from './visit.ts';
 
@@ -123,7 +124,7 @@ const withFixedSeed = (step: Step): Step => ({
 
 const isPresent = (): boolean => !isPast(store().playback.getState());
 
-export const sources: Readonly<Record<string, Source>> = {
+const usual: Readonly<Record<string, Source>> = {
   fault: { weight: 10, steps: () => faults(false) },
   repair: { weight: 7, steps: () => faults(true) },
   menu: { weight: 10, steps: menuSteps },
@@ -209,4 +210,41 @@ export const sources: Readonly<Record<string, Source>> = {
       })),
   },
   leave: { weight: 35, steps: () => buttons('.guide__tools button').slice(-1) },
+  slowly: { weight: 12, steps: (visit) => replaySteps(visit).map((step) => onSlowHost(visit, step)) },
+  storage: {
+    weight: 3,
+    ownsClock: true,
+    steps: (visit) => [
+      { line: visit.isStorageBroken ? 'repair storage' : 'break storage', run: () => visit.toggleStorage() },
+      ...(visit.isStorageBroken ? [] : [{ line: 'reload without storage', run: () => visit.reload(true) }]),
+    ],
+  },
 };
+
+/** The steps that start another cluster or a replay. In the past, every fault does. */
+const replaySteps = (visit: Visit): Step[] => [
+  ...['undo', 'enter', 'preset', ...(isPresent() ? [] : ['fault'])].flatMap((name) =>
+    usual[name]!.steps(visit).map((step) => ({ ...step, group: name })),
+  ),
+  ...buttons('.guide button').filter(({ line }) => /Rewind|되감/.test(line)),
+];
+
+const onSlowHost = (visit: Visit, step: Step): Step => ({
+  ...step,
+  line: `slowly ${step.line}`,
+  run: () => (visit.slowDown(), step.run()),
+});
+
+/** What an impatient user does while the host is slow. */
+const impatient: Readonly<Record<string, Source>> = {
+  ...Object.fromEntries(
+    ['fault', 'menu', 'build', 'scale', 'load', 'guide', 'write', 'undo', 'preset', 'reload', 'close'].map((name) => [
+      name,
+      usual[name]!,
+    ]),
+  ),
+  finish: { weight: 14, steps: (visit) => [{ line: 'finish the replay', run: () => visit.speedUp() }] },
+  cancel: { weight: 10, steps: () => buttons('.progress button') },
+};
+
+export const sourcesNow = (): typeof usual => (hasStalledReplay() ? impatient : usual);

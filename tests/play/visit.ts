@@ -1,13 +1,18 @@
 // One visit to the page: it takes steps, and remembers what the page said, to compare later moments with.
 import { waitFor } from '@testing-library/react';
 import { expect } from 'vitest';
+import { translate } from '../../src/app/i18n/index.ts';
 import { actionsOf } from '../../src/app/state/queries/actions.ts';
 import { isPast, isTerminalBusy, store, viewUs } from '../../src/app/state/index.ts';
 import type { App } from '../harness/app.tsx';
+import { press } from '../harness/app/find.ts';
+import { breakStorage } from '../harness/app/storage.ts';
+import { hasStalledReplay, stallReplays } from '../harness/app/worker.ts';
 import { statusOf } from '../harness/status.ts';
 import { checkClaims } from './claims.ts';
 import { agree, Finding } from './finding.ts';
 import { compareWithKubectl } from './kubectl.ts';
+import type { Ledger } from './ledger.ts';
 import { Predictions } from './predictions.ts';
 import { StepMoments } from './step-moments.ts';
 import { checkRequests } from './requests.ts';
@@ -62,14 +67,40 @@ export class Visit {
   private readonly results = new Map<string, unknown>();
   private readonly stepMoments = new StepMoments();
   private readonly predictions = new Predictions();
+  private readonly ledger: Ledger;
+  private finishReplay: (() => void) | undefined;
+  private repairStorage: (() => void) | undefined;
 
-  constructor(app: App) {
+  constructor(app: App, ledger: Ledger) {
     this.app = app;
+    this.ledger = ledger;
+  }
+
+  /** A replay that this step starts stalls, until `speedUp` or Cancel. */
+  slowDown(): void {
+    this.finishReplay = stallReplays();
+  }
+
+  speedUp(): void {
+    this.finishReplay?.();
+  }
+
+  get isStorageBroken(): boolean {
+    return this.repairStorage !== undefined;
+  }
+
+  toggleStorage(): void {
+    this.repairStorage = this.repairStorage ? void this.repairStorage() : breakStorage();
+  }
+
+  end(): void {
+    this.speedUp();
+    this.repairStorage?.();
   }
 
   /** Takes a step while the clock runs, unless the past is shown. */
   async play(run: () => unknown): Promise<void> {
-    if (!isPast(playback())) store().clock({ type: 'play' });
+    if (!isPast(playback()) && !hasStalledReplay()) store().clock({ type: 'play' });
     await this.app.wait(50);
     const wasMoment = store().stepView.moment !== undefined;
     const lastNotice = store().notices.getState().notices.at(-1)?.id ?? 0;
@@ -95,10 +126,23 @@ export class Visit {
     store().seek(earlier.at(-steps) ?? earlier[0] ?? 0);
   }
 
-  async reload(): Promise<void> {
+  /** With `isUnreadable`, no saved session can be read until the user tries again. */
+  async reload(isUnreadable = false): Promise<void> {
     const [{ nowUs }, past] = [playback(), pastOf(playback().nowUs)];
     const isSaved = store().activity.entry === undefined;
+    if (isUnreadable) {
+      await this.app.finish(store().session.saveNow());
+      this.repairStorage = breakStorage(true);
+    }
+    this.speedUp();
     await this.app.revisit('', 'same tab');
+    const isUnread = playback().loading === 'unread';
+    if (isUnreadable && !isUnread) throw new Finding("Storage that can't be read isn't empty", 'a cluster opened');
+    if (isUnread) {
+      this.toggleStorage();
+      await press(translate('notices')('tryAgain'));
+      await waitFor(() => expect(playback().ready).toBe(true));
+    }
     await this.settle();
     if (!isSaved) return;
     agree('A reload keeps the commands', 'log', JSON.parse(pastOf(nowUs)), JSON.parse(past));
@@ -148,12 +192,13 @@ export class Visit {
   /** Stops the clock, and lets every part of the page catch up with it. */
   async settle(): Promise<void> {
     for (let round = 0; round < MAX_SETTLE_ROUNDS; round++) {
+      if (hasStalledReplay()) return;
       store().replay.pause();
       if (!playback().clock.paused) await this.pause();
       const lastUs = viewUs(playback());
       await this.app.wait(SETTLE_MS);
       const { ready, progress } = playback();
-      if (viewUs(playback()) === lastUs && ready && !progress && !store().session.next) return;
+      if (viewUs(playback()) === lastUs && ready && !progress && !store().session.next) return this.speedUp();
     }
     const { clock, ready, progress } = playback();
     throw new Finding('The page comes to rest', JSON.stringify({ clock, ready, progress }));
@@ -163,6 +208,8 @@ export class Visit {
   async check(): Promise<void> {
     const screen = readScreen();
     checkScreen(screen, this.app.errors);
+    if (hasStalledReplay()) return;
+    this.ledger.check();
     if (store().world.isConcealed || store().largeCluster.exists) return;
     // In a step's moment, the guide is about the present and the stage isn't.
     const cluster = store().stepView.moment ? { ...screen, guide: '' } : screen;

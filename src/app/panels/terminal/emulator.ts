@@ -342,6 +342,7 @@ export class Emulator {
   private send(input: string): void {
     if (input.endsWith('\n')) this.unconfirmed.push(input);
     this.events.onInput(input, () => {
+      if (!this.terminal.element?.isConnected) return;
       if (this.input === '') this.line = input.trimEnd();
       this.showAll();
       this.readWhenPrompted(true);

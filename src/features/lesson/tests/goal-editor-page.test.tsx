@@ -82,14 +82,23 @@ test("a correction that isn't applied yet survives a rewind, and isn't called a 
   await says('Solved');
 });
 
+test('Undo takes back an Apply, and keeps its text', async () => {
+  const app = await openGoal();
+  await applyWrongColor();
+  await app.wait(1_000);
+  fireEvent.click(screen.getByRole('button', { name: 'Undo' }));
+  await waitFor(() => expect(sky()).toBe('red'));
+  await app.wait(1_000);
+  expect(textbox()).toHaveTextContent('sky: green');
+});
+
 test('an Apply during a rewind takes effect when the rewind has ended', async () => {
   await openGoal();
   await applyWrongColor();
   type('blue');
   act(() => {
-    store().playback.setState({ progress: { what: 'replay', fraction: 0 } });
-    within(lesson()).getByRole('button', { name: 'Apply' }).click();
     void rewindElsewhere();
+    within(lesson()).getByRole('button', { name: 'Apply' }).click();
   });
   await says('Solved');
   expect(store().session.file.commands.filter(({ command }) => command.type === 'apply')).toHaveLength(1);
