@@ -183,7 +183,7 @@ export function runFiles(changes: Partial<Choices> = {}, drill?: () => void): vo
   cancelRun();
   saveFiles();
   const [own, open] = [ownFiles.getState(), openRun()];
-  const choices = { ...runState.getState().choices, ...changes, ...(open && { behaviors: savedBehaviors(open) }) };
+  const choices = { ...runState.getState().choices, ...(open && { behaviors: savedBehaviors(open) }), ...changes };
   runState.setState({ choices });
   if (isBlank(own)) return;
   const options = drill ? { ...optionsOf(choices), standIns: true, hidesAllCopies: true } : writtenOptionsOf(choices);
@@ -196,6 +196,6 @@ export function runFiles(changes: Partial<Choices> = {}, drill?: () => void): vo
   );
 }
 
-/** Runs files that have replaced the editor's. Of the choices for the previous ones, only the nodes and behaviors stay. */
+/** Runs files that have replaced the editor's. Of the choices for the previous ones, only the nodes stay. */
 export const runNewFiles = (): void =>
-  runFiles({ without: [], chosenStandIns: [], standIns: undefined, kustomization: undefined, otherFiles: false });
+  runFiles({ without: [], behaviors: [], chosenStandIns: [], standIns: undefined, kustomization: undefined, otherFiles: false });
