@@ -14,18 +14,21 @@ async function withWork(options?: AppOptions): Promise<App> {
   return app;
 }
 
-test.each([{}, { size: phone }])('a returning user is told that their work is unread, and can try again (%o)', async (options) => {
-  const app = await withWork(options);
-  const repair = breakStorage(true);
-  await app.revisit('', 'new tab');
-  await app.wait(1_000);
-  expect(document.body).toHaveTextContent("Your saved work couldn't be read");
-  await press('Try again');
-  await shows("Your saved work couldn't be read");
-  repair();
-  await press('Try again');
-  await waitFor(() => expect([hasWork(), store().playback.getState().ready]).toEqual([true, true]));
-});
+test.each([{}, { size: phone }])(
+  'a returning user is told that their work is unread, and can try again (%o)',
+  async (options) => {
+    const app = await withWork(options);
+    const repair = breakStorage(true);
+    await app.revisit('', 'new tab');
+    await app.wait(1_000);
+    expect(document.body).toHaveTextContent("Your saved work couldn't be read");
+    await press('Try again');
+    await shows("Your saved work couldn't be read");
+    repair();
+    await press('Try again');
+    await waitFor(() => expect([hasWork(), store().playback.getState().ready]).toEqual([true, true]));
+  },
+);
 
 test("a fresh cluster doesn't take the place of unread work", async () => {
   const app = await withWork();

@@ -14,10 +14,15 @@ import { RUN_LESSON } from '../harness/run-lesson.ts';
 const log = (): string[] =>
   store().session.file.commands.map(({ command }) => {
     if (command.type === 'terminal') return command.input.trim();
-    return command.type === 'fault' ? `${command.fault} ${String(command.target)}` : command.type === 'kubectl' ? command.line : command.type;
+    return command.type === 'fault'
+      ? `${command.fault} ${String(command.target)}`
+      : command.type === 'kubectl'
+        ? command.line
+        : command.type;
   });
 const logIs = (...lines: string[]): Promise<void> => waitFor(() => expect(log()).toEqual(lines));
-const powerOff = (target: string): void => void store().actAndNotify({ type: 'fault', fault: 'power-off', target }, '', true);
+const powerOff = (target: string): void =>
+  void store().actAndNotify({ type: 'fault', fault: 'power-off', target }, '', true);
 
 /** Opens the terminal, and starts an undo of `create ns first` that doesn't end until `finish` is called. */
 async function duringUndo(): Promise<{ app: App; finish: () => void }> {

@@ -26,10 +26,15 @@ export class Ledger {
       if (offered) offered.isOffered = false;
       else this.open.push({ text });
     });
-    watchLog((command, isLeaving) => void (this.close(textOf(command)) && isLeaving && this.misplaced.push(textOf(command))));
+    watchLog(
+      (command, isLeaving) => void (this.close(textOf(command)) && isLeaving && this.misplaced.push(textOf(command))),
+    );
   }
 
-  private spy<Name extends 'act' | 'type' | 'offerLine'>(name: Name, hear: (...args: Parameters<Store[Name]>) => unknown): void {
+  private spy<Name extends 'act' | 'type' | 'offerLine'>(
+    name: Name,
+    hear: (...args: Parameters<Store[Name]>) => unknown,
+  ): void {
     const original = Reflect.get(Store.prototype, name) as (...args: unknown[]) => never;
     const spy = vi.spyOn(Store.prototype, name as 'type').mockImplementation(function (this: Store, ...args) {
       if (this === store()) hear(...(args as Parameters<Store[Name]>));

@@ -198,4 +198,11 @@ export function runFiles(changes: Partial<Choices> = {}, drill?: () => void): vo
 
 /** Runs files that have replaced the editor's. Of the choices for the previous ones, only the nodes stay. */
 export const runNewFiles = (): void =>
-  runFiles({ without: [], behaviors: [], chosenStandIns: [], standIns: undefined, kustomization: undefined, otherFiles: false });
+  runFiles({
+    without: [],
+    behaviors: [],
+    chosenStandIns: [],
+    standIns: undefined,
+    kustomization: undefined,
+    otherFiles: false,
+  });
