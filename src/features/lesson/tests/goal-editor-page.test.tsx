@@ -82,14 +82,21 @@ test("a correction that isn't applied yet survives a rewind, and isn't called a 
   await says('Solved');
 });
 
-test('Undo takes back an Apply, and keeps its text', async () => {
+test.each([
+  ['green', 'configured'],
+  ['blue', 'Solved'],
+])('Undo takes back an Apply of %s, and keeps its text', async (color, result) => {
   const app = await openGoal();
-  await applyWrongColor();
-  await app.wait(1_000);
+  await app.advanceBy(5_000);
+  await app.command({ type: 'play' });
+  type(color);
+  await pressInLesson('Apply');
+  await lessonShows(result);
+  await app.wait(3_000);
   fireEvent.click(screen.getByRole('button', { name: 'Undo' }));
   await waitFor(() => expect(sky()).toBe('red'));
-  await app.wait(1_000);
-  expect(textbox()).toHaveTextContent('sky: green');
+  await app.wait(3_000);
+  expect(textbox()).toHaveTextContent(`sky: ${color}`);
 });
 
 test('an Apply during a rewind takes effect when the rewind has ended', async () => {

@@ -7,6 +7,7 @@ import { isPast, store } from '../../../../app/state/index.ts';
 import { inTurn } from '../../../../app/state/commands/act.ts';
 import { Interrupted } from '../../../../app/state/session/index.ts';
 import { isLoaded, when, whenLoaded } from '../../../../app/state/time/waiting.ts';
+import { memoized } from '../../../../protocol/collections.ts';
 import type { CommandResult, SimulationCommand } from '../../../../protocol/index.ts';
 import {
   applied,
@@ -176,9 +177,18 @@ class GoalDraft {
   }
 }
 
+const drafts = memoized((_player: Player) => new Map<string, GoalDraft>());
+
+/** A solved goal has no editor, and Undo brings it back with its text. Starting over opens another session. */
+function draftOf(player: Player, manifest: GoalManifest): GoalDraft {
+  const [all, key] = [drafts(player), `${store().session.saved.present} ${player.step!.id}`];
+  if (!all.has(key)) all.set(key, new GoalDraft(player, manifest));
+  return all.get(key)!;
+}
+
 /** The arguments must not change. */
 export function useGoalDraft(player: Player, manifest: GoalManifest): DraftState & { readonly draft: GoalDraft } {
-  const [draft] = useState(() => new GoalDraft(player, manifest));
+  const [draft] = useState(() => draftOf(player, manifest));
   useEffect(() => {
     void draft.follow();
     const timer = setInterval(() => void draft.follow(), FOLLOW_MS);
