@@ -1,6 +1,6 @@
 // What a person enters while the page starts, rewinds or replays.
 import { act, fireEvent, screen, waitFor } from '@testing-library/react';
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { store } from '../../src/app/state/index.ts';
 import { lessonShows, pressInLesson, says } from '../../src/features/lesson/tests/lesson-page.ts';
 import { freshSession } from '../../src/protocol/index.ts';
@@ -8,7 +8,7 @@ import { packText } from '../../src/protocol/text/packed-text.ts';
 import { openApp, type App } from '../harness/app.tsx';
 import { captionShows, find, press, shows } from '../harness/app/find.ts';
 import { openTerminal, pressKey, prompted, terminalShows, typeKeys } from '../harness/app/terminal.ts';
-import { crashReplay, stallReplays } from '../harness/app/worker.ts';
+import { crashReplay, runWorkers, stallReplays } from '../harness/app/worker.ts';
 import { RUN_LESSON } from '../harness/run-lesson.ts';
 
 const log = (): string[] =>
@@ -169,6 +169,66 @@ test.each([
   if (end === 'opens') finish();
   else await press('Cancel').then(() => shows("the cluster that it was meant for isn't open.echo new"));
   await logIs(...expected);
+});
+
+test("what is typed while the terminal's code loads goes to the terminal, and not to shortcuts", async () => {
+  await openApp();
+  act(() => {
+    for (const key of [...'`echo bt', 'Enter', ...'echo b']) fireEvent.keyDown(document.body, { key });
+  });
+  await terminalShows(/^bt\s+~ \$ echo b\s*$/m);
+  expect(screen.queryByRole('dialog')).toBeNull();
+});
+
+test('what is typed while the YAML editor loads goes into it', async () => {
+  await openApp({ first: true, hash: '' });
+  const button = await find('button', 'Try your own YAML');
+  act(() => {
+    fireEvent.click(button);
+    for (const key of '# my app') fireEvent.keyDown(document.body, { key });
+  });
+  await shows('# my app', await find('textbox', 'Your YAML'));
+  expect(store().playback.getState().clock.paused).toBe(false);
+});
+
+test("a second press of Run does nothing while the first one's command is waiting", async () => {
+  const app = await openApp({ hash: `#md=${packText(RUN_LESSON)}` });
+  const run = await find('button', /^Run/);
+  await act(async () => {
+    fireEvent.click(run);
+    // The page is busy, and hears nothing from its host.
+    vi.advanceTimersByTime(2_000);
+    fireEvent.click(run);
+  });
+  await app.wait(1_000);
+  expect(log()).toEqual(['kubectl create ns first']);
+});
+
+test('Cancel still works when the host has finished, and the page has yet to hear of that', async () => {
+  const { app, finish } = await duringUndo();
+  finish();
+  runWorkers({ delivers: false });
+  fireEvent.click(screen.getByRole('button', { name: 'Cancel' }));
+  await app.wait(500);
+  expect(log()).toEqual(['create ns first']);
+});
+
+test('a line that is entered during a restore runs nowhere after Start fresh', async () => {
+  const app = await openApp();
+  await app.command({ type: 'kubectl', line: 'create ns first' });
+  await app.advanceTo(60_000);
+  const { session } = store();
+  const { present } = session.saved;
+  await app.finish(session.saveNow());
+  const finish = stallReplays();
+  act(() => session.start(session.file, { immediate: true, place: present }));
+  store().type('echo mine\n');
+  await shows('Your action runs when this is done.');
+  await press('Start fresh');
+  finish();
+  await shows("the cluster that it was meant for isn't open.echo mine");
+  await app.wait(500);
+  expect(JSON.stringify([log(), await app.finish(session.saved.peek(present))])).not.toContain('echo mine');
 });
 
 test('a reload gives back what was waiting, once', async () => {

@@ -16,7 +16,10 @@ export function useSavedList<T>(read: () => Promise<readonly T[]>): SavedList<T>
   const [state, setState] = useState<{ readonly list: readonly T[]; readonly error?: Error | undefined }>();
   const refresh = useCallback(() => {
     const { session } = store();
-    const show = (list: readonly T[], error = session.saved.readError): void => setState({ list, error });
+    const show = (list: readonly T[], error = session.saved.readError): void => {
+      setState({ list, error });
+      if (!error) store().forget(({ key }) => key === 'unread');
+    };
     void session
       .saveNow()
       .then(read)

@@ -1,5 +1,6 @@
 import { useLayoutEffect } from 'react';
 import { store } from '../state/index.ts';
+import { bufferTyping } from '../ui/early-letters.ts';
 import { requestFocus } from '../ui/pending-focus.ts';
 
 /** Handles the focus for lazily loaded views at the moment they're asked for, not when their code arrives. */
@@ -17,8 +18,10 @@ export function useFocusRequests(presenting: boolean): void {
   );
   useLayoutEffect(
     () =>
-      store().transcript.subscribe(({ offered }, before) => {
-        if (offered !== undefined && offered !== before.offered) requestFocus();
+      store().transcript.subscribe(({ offered, focuses }, before) => {
+        if (offered === undefined || offered === before.offered) return;
+        requestFocus();
+        if (focuses) bufferTyping();
       }),
     [],
   );

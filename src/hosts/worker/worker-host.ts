@@ -3,7 +3,6 @@ import type {
   Frame,
   Heartbeat,
   HostMessage,
-  LoggedCommand,
   DetailKeys,
   Question,
   SessionFile,
@@ -13,7 +12,7 @@ import type {
 import { answerQuestion } from '../../simulation/cluster/answers.ts';
 import { type LazyModule, modulesForQuestion } from '../../simulation/cluster/required-modules.ts';
 import { RunningSession, SimulationCrash } from '../../simulation/cluster/running-session.ts';
-import { Driver, forkOf } from '../../session/pace/driver.ts';
+import { Driver, forkOf, replayTold } from '../../session/pace/driver.ts';
 import { Downloads } from './downloads.ts';
 import { Heartbeats } from './heartbeats.ts';
 
@@ -45,20 +44,6 @@ const UNEVENTFUL_MS = 66;
  */
 const habits = { budgetMs: 10, advanceMs: 20, lateMs: 100, lagMs: 0 };
 
-/** Replays a log, reporting only the changes after `keptUs` to the viewer. */
-function* replayTold(
-  run: RunningSession,
-  commands: readonly LoggedCommand[],
-  toUs: number,
-  keptUs: number | undefined,
-): Generator<number, void, void> {
-  if (keptUs !== undefined) {
-    yield* run.replay(commands, keptUs);
-    run.observer.reset();
-  }
-  yield* run.replay(commands.slice(run.log.length), toUs);
-}
-
 /** Connects a driver to the viewer. Handles the viewer's messages and sends one frame per acknowledgment. */
 export class WorkerHost {
   private readonly driver: Driver;
@@ -75,6 +60,10 @@ export class WorkerHost {
   private firstSeq = 0;
   /** The session being started, kept for crash reports until it has a run. */
   private beginning: SessionFile | undefined;
+  /** Whether the viewer has been told of this replay's progress, and so offers Cancel. */
+  private mayBeCanceled = false;
+  /** Switches to a run that has been replayed. Until the viewer proceeds or cancels, nothing runs. */
+  private arrival: (() => void) | undefined;
   private dirty = true;
   /** Counts scheduled turns. Only the most recently scheduled one runs. */
   private turns = 0;
@@ -94,8 +83,12 @@ export class WorkerHost {
       () => world.nowMs(),
     );
     this.driver = new Driver({ ...habits, nowMs: () => world.nowMs(), isHeld: () => this.isHeld });
-    this.driver.onProgress = (fraction, done) =>
-      world.post({ type: 'progress', what: this.run ? 'replay' : 'start', fraction, done });
+    this.driver.onProgress = (fraction, done) => {
+      this.mayBeCanceled ||= this.run !== undefined && !done;
+      // It must be set before the viewer can answer, so `begin` reports this end.
+      if (!done || !this.mayBeCanceled)
+        world.post({ type: 'progress', what: this.run ? 'replay' : 'start', fraction, done });
+    };
     this.tick();
   }
 
@@ -133,7 +126,7 @@ export class WorkerHost {
   /** Handles one message of the viewer, as soon as the code that it needs is loaded. */
   receive(message: ViewerMessage): void {
     if (this.delayMs > SHOWN_WITHIN_MS && message.type !== 'ack') this.tickAfter(TICK_MS);
-    if (message.type === 'ack' || message.type === 'cancel' || message.type === 'start') return this.handle(message);
+    if (/^(ack|cancel|proceed|start)$/.test(message.type)) return this.handle(message);
     // If a download has failed, the next command tries it again.
     if (message.type === 'command' && this.isHeld) void this.downloads.load([...this.awaited]);
     this.inbox.push(message);
@@ -192,16 +185,16 @@ export class WorkerHost {
         return this.look(message.look);
       case 'cancel':
         return this.cancel();
+      case 'proceed':
+        return this.arrival?.();
     }
   }
 
   /** Discards a session that was prefetched, or that another viewer has finished with. */
   forget(): void {
     this.run?.observer.detach();
-    this.driver.cancel();
+    this.dropReplay();
     this.driver.take(undefined);
-    this.awaited.clear();
-    this.beginning = undefined;
     this.branch = 0;
   }
 
@@ -229,7 +222,8 @@ export class WorkerHost {
     run.cluster.engine.onMissingModule = (module) => this.holdFor(module);
     this.awaited.clear();
     this.heartbeats.watch(run, before !== undefined);
-    this.driver.prepare(replayTold(run, session.commands, atUs, keptUs), () => {
+    [this.mayBeCanceled, this.arrival] = [false, undefined];
+    const arrive = (): void => {
       before?.observer.detach();
       this.driver.take(run);
       this.heartbeats.branchTaken();
@@ -252,14 +246,23 @@ export class WorkerHost {
         log: [...run.log],
         ...(run.astrayUs === undefined ? {} : { astrayUs: run.astrayUs, divergence: run.divergence }),
       });
+    };
+    this.driver.prepare(replayTold(run, session.commands, atUs, keptUs), () => {
+      if (!this.mayBeCanceled) return arrive();
+      this.arrival = () => (this.dropReplay(), arrive(), this.sendFrame());
+      this.world.post({ type: 'progress', what: 'replay', fraction: 1, done: true });
     });
   }
 
-  private cancel(): void {
-    if (!this.driver.isReplaying || !this.run) return;
+  private dropReplay(): void {
     this.driver.cancel();
     this.awaited.clear();
-    this.beginning = undefined;
+    this.beginning = this.arrival = undefined;
+  }
+
+  private cancel(): void {
+    if (!(this.driver.isReplaying || this.arrival) || !this.run) return;
+    this.dropReplay();
     this.world.post({ type: 'progress', what: 'replay', fraction: 1, done: true });
     this.world.post({ type: 'abandoned', ending: 'canceled' });
   }
@@ -339,6 +342,7 @@ export class WorkerHost {
   }
 
   private turn(): void {
+    if (this.arrival) return;
     if (this.isHeld) return this.downloads.reportIfSlow();
     this.run?.finishHeldEvent();
     this.readInbox();
@@ -346,7 +350,7 @@ export class WorkerHost {
     const did = this.driver.turn();
     // Send a frame in the same turn that a replay ends, or a query could combine the new run's state with the old run's
     // time.
-    if (this.driver.isReplaying || !this.run) return;
+    if (this.driver.isReplaying || this.arrival || !this.run) return;
     if (did === 'ran') this.dirty = true;
     // The page never sees half of an event.
     if (!this.run.cluster.engine.isHeld) this.sendFrame();

@@ -83,6 +83,8 @@ const viewerMessage = z.discriminatedUnion('type', [
    */
   z.object({ type: z.literal('look'), look: objectKeys }),
   z.object({ type: z.literal('cancel') }),
+  /** The viewer has seen a replay's last `progress`, and hasn't canceled it. Only a worker waits for this. */
+  z.object({ type: z.literal('proceed') }),
 ]);
 /** The messages from a viewer to a host. `id` is returned with the answer. */
 /** Only a worker takes a `PaceMessage`, because a served cluster's clock is shared. */

@@ -1,4 +1,4 @@
-import type { SavedBranch, SessionFile } from '../../protocol/index.ts';
+import type { LoggedCommand, SavedBranch, SessionFile } from '../../protocol/index.ts';
 import type { RunningSession } from '../../simulation/cluster/running-session.ts';
 import { Pace } from './pace.ts';
 import { next, play, step } from './stride.ts';
@@ -54,6 +54,20 @@ export function forkOf(
   const session = run.session();
   const commands = future?.commands ?? session.commands.filter((entry) => entry.atUs <= atUs);
   return { session: { ...session, commands }, toUs: Math.max(atUs, future?.toUs ?? 0) };
+}
+
+/** Replays a log, reporting only the changes after `keptUs` to the viewer. */
+export function* replayTold(
+  run: RunningSession,
+  commands: readonly LoggedCommand[],
+  toUs: number,
+  keptUs: number | undefined,
+): Generator<number, void, void> {
+  if (keptUs !== undefined) {
+    yield* run.replay(commands, keptUs);
+    run.observer.reset();
+  }
+  yield* run.replay(commands.slice(run.log.length), toUs);
 }
 
 /**

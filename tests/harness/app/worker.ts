@@ -42,7 +42,7 @@ export class InProcessWorker {
     running.delete(this);
   }
 
-  run(): void {
+  run(delivers: boolean): void {
     for (const message of this.inbox.splice(0)) this.receive(message);
     do {
       if (this.isStalled) break;
@@ -51,7 +51,7 @@ export class InProcessWorker {
       turn?.run();
       this.workMs = 0;
     } while (this.isBusy);
-    for (const data of this.outbox.splice(0)) if (running.has(this)) this.onmessage?.({ data });
+    for (const data of delivers ? this.outbox.splice(0) : []) if (running.has(this)) this.onmessage?.({ data });
   }
 
   get isStalled(): boolean {
@@ -93,8 +93,8 @@ export class InProcessWorker {
 }
 
 /** Lets each worker read its messages, take a turn and deliver its replies. */
-export function runWorkers(): void {
-  for (const worker of running) worker.run();
+export function runWorkers({ delivers = true } = {}): void {
+  for (const worker of running) worker.run(delivers);
 }
 
 /** Makes each start or replay stop after its first slice, until the returned function is called. Cancel still works. */

@@ -2,6 +2,7 @@ import { useEffect, useMemo, useRef, useState } from 'react';
 import { useStore } from 'zustand';
 import { useTexts } from '../../i18n/index.ts';
 import { store, isPast, TERMINAL } from '../../state/index.ts';
+import { takeLetters } from '../../ui/early-letters.ts';
 import { completeFocusRequest } from '../../ui/pending-focus.ts';
 import { VersionNotes } from '../versions/VersionNotes.tsx';
 import { EmptyClusterOffer } from './EmptyClusterOffer.tsx';
@@ -172,6 +173,8 @@ function useOffered(
     const editor = document.querySelector<HTMLElement>('.shells__content:not([hidden]) .edit-dialog .cm-content');
     if (store().transcript.getState().focuses) completeFocusRequest(editor ?? own);
     store().transcript.setState({ offered: undefined });
+    // In development, React replaces the first emulator at once.
+    queueMicrotask(() => emulator.current?.typeAhead(takeLetters()));
     if (offered === '') return;
     own.line = offered;
     setWaits(true);

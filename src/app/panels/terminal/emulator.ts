@@ -137,6 +137,12 @@ export class Emulator {
     this.terminal.input(ENTER);
   }
 
+  /** Types at the next prompt. A newline presses Enter. */
+  typeAhead(text: string): void {
+    this.early.push(...text.replaceAll('\n', ENTER));
+    if (text !== '' && this.line !== undefined) this.typeEarly();
+  }
+
   get history(): readonly string[] {
     return this.records.filter(({ kind }) => kind === 'typed').map(({ text }) => text.trimEnd());
   }

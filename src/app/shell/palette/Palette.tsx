@@ -10,7 +10,7 @@ import { Icon } from '../../ui/index.ts';
 import type { Choice, PageActions } from './choice.ts';
 import { ChoiceText, NoAnswer } from './ChoiceText.tsx';
 import { useProblemChoices } from './cluster-problems.ts';
-import { takeLetters } from './early-letters.ts';
+import { takeLetters } from '../../ui/early-letters.ts';
 import { createFinder } from './find.ts';
 import { generalChoices } from './general-choices.ts';
 import { withTranslations } from './learning-choices.ts';
@@ -72,7 +72,7 @@ function SearchDialog({ actions, onClose, onDismiss, onTerm }: SearchDialogProps
         <Dialog.Content
           className="card card--floating palette"
           aria-describedby={undefined}
-          onOpenAutoFocus={() => setQuery(takeQuestion() + takeLetters())}
+          onOpenAutoFocus={() => setQuery(takeQuestion() + takeLetters().replaceAll('\n', ''))}
         >
           <Dialog.Title className="visually-hidden">{t('title')}</Dialog.Title>
           <Command label={t('title')} shouldFilter={false} loop value={marked} onValueChange={setMarked}>

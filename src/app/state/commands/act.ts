@@ -51,6 +51,8 @@ export async function typeInput(store: Store, input: string, terminal: string, c
     typedHere.set(input.trim(), epoch);
     return session.command(command);
   };
+  const { unfinished } = transcript.getState();
+  unfinished.add(input.trim());
   try {
     const { exitCode } = await inTurn(store, command, send);
     // The result can arrive before the frame that brings the page's clock to the command's time.
@@ -62,19 +64,23 @@ export async function typeInput(store: Store, input: string, terminal: string, c
     if (!(error instanceof Excess)) throw error;
     store.tell({ tone: 'error', key: `excess.${error.reason}`, params: {} });
     return false;
+  } finally {
+    unfinished.delete(input.trim());
   }
 }
 
 /** Runs a button's line in the selected terminal. It waits for a running command, which could take it as its input. */
 export function runAtPrompt(store: Store, line: string): void {
   const { transcript, playback, notices, session } = store;
-  const [{ active }, host] = [transcript.getState(), session.destination];
+  const [{ active, unfinished }, host] = [transcript.getState(), session.destination];
   const isBusy = (): boolean => isTerminalBusy({ ...transcript.getState(), active });
   if (!isBusy() || isPast(playback.getState())) return store.type(`${line}\n`);
+  unfinished.add(line);
   const id = notices.getState().tell({ tone: 'info', key: 'terminal-busy', params: {}, code: line, stays: true });
   const stop = transcript.subscribe(() => {
     if (isBusy()) return;
     stop();
+    unfinished.delete(line);
     notices.getState().dismiss(id);
     if (host === session.destination) queueMicrotask(() => store.type(`${line}\n`, undefined, active));
     else store.tell(refusalOf({ type: 'terminal', terminal: active, input: line }, 'elsewhere'));

@@ -13,7 +13,7 @@ export interface Turn {
 interface Action {
   /** Replays the log, if the action needs that. Unless it's done, it leaves everything as it was. */
   readonly run: () => Promise<Ending>;
-  /** The command that follows. It doesn't wait for a cluster's first frame, because the session saves it meanwhile. */
+  /** The command that follows. Unlike a replay, it doesn't wait for the page's copy of the cluster. */
   readonly command?: SimulationCommand | undefined;
   /** An action that repeats the key of the last one, as a double click does, shares its turn. */
   readonly key?: string | undefined;
@@ -21,13 +21,13 @@ interface Action {
 
 interface Entry extends Action {
   /** The `Session.destination` at the time it was entered. */
-  readonly host: object | undefined;
+  readonly host: object;
   readonly turn: Turn;
   readonly end: (ending: Ending) => Promise<unknown>;
 }
 
 /**
- * Runs commands and replays one at a time, in the order they were entered. They wait while another cluster starts or the
+ * Runs commands and replays one at a time, in the order they were entered. They wait while a cluster starts or the
  * log is replayed. If that is canceled or fails, the actions that waited for it end the same way, without running.
  */
 export class ActionQueue {
@@ -71,10 +71,9 @@ export class ActionQueue {
   private async run({ run, command, host }: Entry): Promise<Ending> {
     const { session, playback } = this.store;
     // A replay is planned from the log and the page's history, so both must be complete.
-    const isComplete = (): boolean =>
-      session.hasWorld && session.outbox.given.length === 0 && !playback.getState().loading;
-    const isFree = (): boolean => !session.next && (command !== undefined || isComplete());
+    const isComplete = (): boolean => session.outbox.given.length === 0 && !playback.getState().loading;
+    const isFree = (): boolean => session.hasWorld && !session.next && (command !== undefined || isComplete());
     while (!isFree()) await when(this.store, isFree);
-    return host && host !== session.destination ? 'canceled' : run();
+    return host !== session.destination ? 'canceled' : run();
   }
 }

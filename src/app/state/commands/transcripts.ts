@@ -22,6 +22,8 @@ export interface TranscriptState {
   readonly failedUs: number;
   /** What was typed on this page, not replayed or typed by another viewer, with the `epoch` at that time. */
   readonly typedHere: Map<string, number>;
+  /** The lines from this page that are waiting or running. */
+  readonly unfinished: Set<string>;
 }
 
 /** The ID of the page's first terminal. Further tabs are `page-2` and so on. Scripts may open others. */
@@ -40,6 +42,7 @@ export const createTranscript = () =>
     focuses: true,
     failedUs: -1,
     typedHere: new Map(),
+    unfinished: new Set(),
   }));
 export type Transcript = ReturnType<typeof createTranscript>;
 

@@ -68,10 +68,10 @@ export function notifySessionEvent(notice: SessionNotice, store: Store): void {
 }
 
 /** A page that has no cluster yet waits for the user, because a fresh one would look as if their work were gone. */
-function tellUnread({ error, retry }: SessionNotice & { about: 'unread' }, store: Store): void {
-  const { playback, session } = store;
+function tellUnread({ error, retry, isOpening }: SessionNotice & { about: 'unread' }, store: Store): void {
+  const { playback } = store;
   const readAgain = (): void => (playback.setState({ loading: 'starting' }), void retry?.());
-  if (retry && !session.destination) return playback.setState({ loading: 'unread', readAgain });
+  if (isOpening) return playback.setState({ loading: 'unread', readAgain });
   const run = retry ?? (() => store.navigate({ dialog: 'sessions' }));
   store.tell({ tone: 'error', key: 'unread', params: { message: error.message }, action: { label: 'tryAgain', run } });
 }

@@ -37,7 +37,7 @@ export type SessionNotice =
   /** The worker is waiting for part of its code. `retry` continues the same session in a new worker. */
   | { readonly about: 'download-slow' | 'download-failed'; readonly retry: () => void }
   /** Saved sessions couldn't be read. Without `retry`, the page has opened a copy that was kept outside the database. */
-  | { readonly about: 'unread'; readonly error: Error; readonly retry?: () => unknown }
+  | { readonly about: 'unread'; readonly error: Error; readonly retry?: () => unknown; readonly isOpening?: true }
   /** `until` aborts when a later save succeeds. */
   | { readonly about: 'not-saved'; readonly message: string; readonly until: AbortSignal }
   /** Another session failed to start. The current one is still open. */

@@ -4,7 +4,6 @@ import {
   type ClockCommand,
   type CommandResult,
   type Frame,
-  type SavedBranch,
   type HostMessage,
   type PaceMessage,
   type Question,
@@ -36,6 +35,7 @@ export class Session {
   private readonly replies = new Replies();
   /** Counts requests to open a session. Only the latest one is carried out. */
   private requests = 0;
+  private identity: object = {};
   private branchNumber = 0;
   private current: SessionFile = freshSession();
   readonly keeper: Autosave;
@@ -77,8 +77,8 @@ export class Session {
     if (!linked && this.port) return;
     const last = linked ? undefined : await findLast(this.saved, this.notify);
     if (request !== this.requests) return;
-    if (last?.error)
-      return this.notify({ about: 'unread', error: last.error, retry: () => this.open(hash, isResuming) });
+    const retry = (): unknown => this.open(hash, isResuming);
+    if (last?.error) return this.notify({ about: 'unread', error: last.error, retry, isOpening: true });
     const session = linked ?? last?.session ?? this.world.first ?? freshSession();
     // Don't overwrite an unreadable session, because a newer Kubeglass may read it. A linked one gets a new ID.
     if (last && !last.session) this.keeper.leave();
@@ -86,8 +86,7 @@ export class Session {
     this.load(session, { paused: isResuming });
     // Save right away, because the page removes the link from the URL after opening it.
     if (linked) await this.keeper.now();
-    if (!linked && session !== this.world.first && session.commands.length > 0)
-      this.listener?.notice({ about: 'restored', atUs: session.playheadUs });
+    if (last?.session?.commands.length) this.notify({ about: 'restored', atUs: session.playheadUs });
   }
 
   /** Whether the cluster runs on a server, where others may be viewing it. */
@@ -119,7 +118,7 @@ export class Session {
     if (this.isOwn) {
       this.forgetNext();
       this.keeper.leave();
-      this.current = freshSession();
+      [this.current, this.identity] = [freshSession(), {}];
     }
     this.hangUp(true);
     this.playsAfterReset = false;
@@ -141,9 +140,8 @@ export class Session {
     this.requests++;
     this.forgetNext();
     if (!this.hasWorld || options.immediate) return (this.leaveFor(session, options), this.load(session, options));
-    const played = this.plays && !this.attached;
     if (!this.attached) this.clock({ type: 'pause' });
-    this.next = { ...options, session, played, port: this.connect(session) };
+    this.next = { ...options, session, played: this.plays && !this.attached, port: this.connect(session) };
     // A large cluster reports no progress until its machines are created.
     this.listener?.progress({ type: 'progress', what: 'start', fraction: 0, done: false });
   }
@@ -160,9 +158,9 @@ export class Session {
     return this.next?.session ?? this.current;
   }
 
-  /** Identifies the host of the `wanted` session. Undefined until a session is opened. */
-  get destination(): object | undefined {
-    return this.next?.port ?? this.port;
+  /** Identifies the `wanted` session. It stays the same when that opens, and when its host is restarted. */
+  get destination(): object {
+    return this.next ?? this.identity;
   }
 
   /** Call this before another session takes over, so that it is never saved over the one that is open. */
@@ -176,6 +174,7 @@ export class Session {
   /** Opens a session without waiting for its cluster. Slides added before any session was found go into it. */
   private load(session: SessionFile, options?: StartOptions): void {
     this.forgetNext();
+    if (this.port) this.identity = {};
     const early = !this.port && this.branchNumber === 0 && this.current.bookmarks;
     this.replace(early ? { ...session, bookmarks: [...(session.bookmarks ?? []), ...early] } : session, options);
     if (early) void this.saveNow();
@@ -206,6 +205,11 @@ export class Session {
     return port;
   }
 
+  private giveUp(notice: SessionNotice): void {
+    this.cancel();
+    this.notify(notice);
+  }
+
   /** Handles messages from the next session's host until it is ready. */
   private prepare(message: HostMessage): void {
     if (message.type === 'progress') return message.done ? undefined : this.listener?.progress(message);
@@ -214,7 +218,7 @@ export class Session {
     if (message.type === 'download' && message.state === 'failed')
       return this.giveUp({ about: 'download-failed', retry: () => this.start(session, { ...options, paused }) });
     if (message.type !== 'reset') return;
-    this.next = undefined;
+    [this.identity, this.next] = [this.next!, undefined];
     // Save first, because `hangUp` clears the pending commands.
     this.leaveFor(session, options);
     this.hangUp();
@@ -225,17 +229,12 @@ export class Session {
     this.receive(message);
   }
 
-  private giveUp(notice: SessionNotice): void {
-    this.cancel();
-    this.listener?.notice(notice);
-  }
-
   private forgetNext(): void {
     this.next?.port.close();
     this.next = undefined;
   }
 
-  /** Sends a message, or queues it until the host is ready. A script can send commands while the page loads. */
+  /** Sends a message, or queues it until the host is ready. */
   private say(message: ViewerMessage): void {
     if (!this.hasWorld) return void this.outbox.early.push(message);
     if (message.type === 'command' && !this.attached) this.outbox.given.push(message.command);
@@ -269,13 +268,9 @@ export class Session {
     void this.saveNow();
   }
 
-  /**
-   * Rewinds to `atUs` and continues from there, or replays `future` to its end. Set `resend` if the page no longer has
-   * that history. It's done once the page has the new branch's cluster. Call this only in a turn of the action queue.
-   */
-  branch(atUs: number, future: SavedBranch | undefined, resend: boolean, onReset: OnReset): Promise<Ending> {
+  /** Replays the log. It's done once the page has the new branch's cluster. Call this only in a turn of the queue. */
+  branch(message: ViewerMessage & { type: 'branch' }, onReset: OnReset): Promise<Ending> {
     this.playsAfterReset = false;
-    const message = { type: 'branch', atUs, ...(future ? { future } : {}), ...(resend ? { resend } : {}) } as const;
     return this.replies.replayed(onReset, () => this.port?.post(message));
   }
 
@@ -308,6 +303,7 @@ export class Session {
       case 'answer':
         return this.replies.take(message);
       case 'progress':
+        if (message.done && !this.attached) this.port?.post({ type: 'proceed' });
         return this.listener?.progress(message);
       case 'abandoned':
         return this.replies.endReplay(message.ending);

@@ -120,9 +120,7 @@ export class Branches {
       const action = { label: 'goBack', run: () => void this.returnTo(id) } as const;
       store.tell({ tone: 'info', key: 'forked', params: { us: atUs! }, action });
     };
-    // Until a session has loaded, the playhead is the previous cluster's.
-    const forks = atUs !== null && session.hasWorld;
-    const ending = forks ? await this.move((await session.whole()).commands, { atUs, onArrival }) : 'done';
+    const ending = atUs === null ? 'done' : await this.move((await session.whole()).commands, { atUs, onArrival });
     if (ending !== 'done') return ending;
     playback.setState({ undone: [] });
     store.forget(({ key }) => key === 'undone');
@@ -162,7 +160,9 @@ export class Branches {
     const [{ nowUs, earliestUs, clock }, host] = [playback.getState(), session.destination];
     store.deck.keepMoments(commands, atUs);
     if (rewinds) session.clock({ type: 'pause' });
-    const ending = await session.branch(atUs, future, rewinds || atUs < earliestUs, (latest) => {
+    const resend = rewinds || atUs < earliestUs;
+    const message = { type: 'branch', atUs, ...(future && { future }), ...(resend && { resend }) } as const;
+    const ending = await session.branch(message, (latest) => {
       const log = latest.length >= commands.length ? latest : commands;
       const left = { id: this.nextId++, fromUs: atUs, toUs: Math.max(nowUs, log.at(-1)?.atUs ?? 0), commands: log };
       const others = playback.getState().ghosts.filter(({ id }) => id !== replaces);

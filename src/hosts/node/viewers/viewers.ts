@@ -184,6 +184,7 @@ export class Viewers {
       case 'direct':
       case 'effect':
       case 'rush':
+      case 'proceed':
         return;
     }
   }

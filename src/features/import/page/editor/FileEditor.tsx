@@ -6,6 +6,7 @@ import { useStore } from 'zustand';
 import { useTexts } from '../../../../app/i18n/index.ts';
 import { assist } from '../../../../app/panels/editor/assist.ts';
 import { YamlEditor } from '../../../../app/panels/editor/YamlEditor.tsx';
+import { takeLetters } from '../../../../app/ui/early-letters.ts';
 import { lineStart } from '../../../../yaml/index.ts';
 import { type ImportFile, isRendered } from '../../logic/types.ts';
 import { editFile } from './files.ts';
@@ -100,7 +101,10 @@ export function FileEditor({ file: { path, text }, marks: json, isHidden }: File
   );
   useEffect(() => {
     // On a phone, the keyboard would cover the examples.
-    if (isEmpty && !matchMedia('(pointer: coarse)').matches) EditorView.findFromDOM(box.current!)?.focus();
+    if (!isEmpty || matchMedia('(pointer: coarse)').matches) return;
+    const view = EditorView.findFromDOM(box.current!);
+    view?.focus();
+    view?.dispatch(view.state.replaceSelection(takeLetters()));
   }, [isEmpty]);
   useEffect(() => {
     const view = EditorView.findFromDOM(box.current!);

@@ -4,6 +4,7 @@ import { useStore } from 'zustand';
 import { compact } from '../../../../app/guide/document/model.ts';
 import { useTexts } from '../../../../app/i18n/index.ts';
 import { focusGuide } from '../../../../app/shell/column/panes.ts';
+import { takeLetters } from '../../../../app/ui/early-letters.ts';
 import { Button, copyText, Glyph, Icon, IconButton } from '../../../../app/ui/index.ts';
 import { type ImportFile, isRendered } from '../../logic/types.ts';
 import { findEntry } from '../../logic/user-files/outline.ts';
@@ -40,6 +41,8 @@ export function OwnYaml() {
       : []),
     ...verdict.marks.filter((mark) => mark.path === path),
   ];
+  // Only an empty file takes the focus, and what was typed before it.
+  useEffect(() => void takeLetters(), []);
   const notes = compact(
     active && !isShowable(active) && t('notes.tooLarge'),
     active && isRendered(active.path) && t('notes.rendered'),

@@ -11,16 +11,11 @@ const DOUBLE_TAP_MS = 500;
 
 const lastRuns = new WeakMap<Store, { readonly text: string; readonly atMs: number }>();
 
-/** Whether a button has just started this command, or it's still running. A second run would often fail. */
+/** Whether a button has just started this command, or it's still waiting or running. A second run would often fail. */
 function isUnderWay(store: Store, text: string): boolean {
   const last = lastRuns.get(store);
-  if (last?.text !== text) return false;
-  const { records, active } = store.transcript.getState();
-  const latest = records.findLast(
-    ({ terminal, kind }) => terminal === active && (kind === 'typed' || kind === 'prompt'),
-  );
-  const isRunning = latest?.kind === 'typed' && text.includes(latest.text.trim());
-  return isRunning || performance.now() - last.atMs < DOUBLE_TAP_MS;
+  const isJustPressed = last?.text === text && performance.now() - last.atMs < DOUBLE_TAP_MS;
+  return isJustPressed || store.transcript.getState().unfinished.has(text.trim());
 }
 
 /**
