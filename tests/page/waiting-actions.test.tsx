@@ -176,7 +176,8 @@ test("what is typed while the terminal's code loads goes to the terminal, and no
   act(() => {
     for (const key of [...'`echo bt', 'Enter', ...'echo b']) fireEvent.keyDown(document.body, { key });
   });
-  await terminalShows(/^bt\s+~ \$ echo b\s*$/m);
+  await logIs('echo bt');
+  await terminalShows(/^~ \$ echo b\s*$/m);
   expect(screen.queryByRole('dialog')).toBeNull();
 });
 

@@ -35,7 +35,7 @@ export class Ledger {
     name: Name,
     hear: (...args: Parameters<Store[Name]>) => unknown,
   ): void {
-    const original = Reflect.get(Store.prototype, name) as (...args: unknown[]) => never;
+    const original = Reflect.get(Store.prototype, name) as unknown as (...args: unknown[]) => void;
     const spy = vi.spyOn(Store.prototype, name as 'type').mockImplementation(function (this: Store, ...args) {
       if (this === store()) hear(...(args as Parameters<Store[Name]>));
       return original.apply(this, args);

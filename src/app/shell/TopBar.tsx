@@ -31,7 +31,7 @@ interface TopBarProps {
 }
 
 export function TopBar({ actions, isRailShown, isMenu }: TopBarProps) {
-  const { t: tPalette } = useTexts('palette');
+  const { t } = useTexts('shell');
   // The features' actions here and in the menus depend on the user's role.
   const isLocked = useLocked();
   const isCollapsed = useStore(store().settings, ({ columnCollapsed }) => columnCollapsed);
@@ -43,7 +43,7 @@ export function TopBar({ actions, isRailShown, isMenu }: TopBarProps) {
       <Rail isShown={isRailShown} onOpen={openRail} />
       <div className="top-bar__tools">
         {!isLocked && <ScenarioMenu actions={actions} />}
-        <IconButton label={tPalette('title')} title={`${tPalette('title')} (Ctrl K)`} onClick={actions.palette}>
+        <IconButton label={t('palette')} title={`${t('palette')} (Ctrl K)`} onClick={actions.palette}>
           <Icon name="search" />
         </IconButton>
         <LanguageButton />

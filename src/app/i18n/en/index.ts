@@ -6,7 +6,6 @@ export { faults } from './faults.ts';
 export { mechanism } from './mechanism.ts';
 export { next } from './next.ts';
 export { notices } from './notices.ts';
-export { palette } from './palette.ts';
 export { results } from './results.ts';
 export { shell } from './shell.ts';
 export { stage } from './stage.ts';

@@ -1,6 +1,5 @@
 /** The command palette. */
 export const palette = {
-  title: 'Command palette',
   results: 'Results',
   recent: 'Recent',
   actionsTitle: 'Actions',

@@ -104,6 +104,7 @@ export const shell = {
   seed: 'seed {{seed}}',
   starting: 'Starting the simulation…',
   preparing: 'Preparing the cluster',
+  palette: 'Command palette',
   replaying: 'Replaying',
   cancel: 'Cancel',
   openInspector: 'Show the legend',

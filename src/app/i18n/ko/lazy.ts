@@ -15,6 +15,7 @@ export { inside } from './inside.ts';
 export { insideFields } from './inside-fields.ts';
 export { kinds } from './kinds.ts';
 export { metrics } from './metrics.ts';
+export { palette } from './palette.ts';
 export { panels } from './panels.ts';
 export { privateData } from './private-data.ts';
 export { rail } from './rail.ts';

@@ -2,7 +2,6 @@ import type { Translation } from '../translation.ts';
 import type { palette as english } from '../en/palette.ts';
 
 export const palette: Translation<typeof english> = {
-  title: '명령 팔레트',
   results: '검색 결과',
   recent: '최근 항목',
   actionsTitle: '작업',

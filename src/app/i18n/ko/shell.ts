@@ -107,6 +107,7 @@ export const shell: Translation<typeof english> = {
   seed: '시드 {{seed}}',
   starting: '시뮬레이션을 시작하는 중…',
   preparing: '클러스터를 준비하는 중',
+  palette: '명령 팔레트',
   replaying: '재생하는 중',
   cancel: '취소',
   openInspector: '범례 보기',

@@ -48,7 +48,7 @@ interface SearchDialogProps extends PaletteProps {
 }
 
 function SearchDialog({ actions, onClose, onDismiss, onTerm }: SearchDialogProps) {
-  const { t } = useTexts('palette');
+  const [{ t }, { t: tShell }] = [useTexts('palette'), useTexts('shell')];
   const { t: tSearch } = useTexts('search');
   const [query, setQuery] = useState('');
   const answers = useAnswers(useLanguage());
@@ -74,8 +74,8 @@ function SearchDialog({ actions, onClose, onDismiss, onTerm }: SearchDialogProps
           aria-describedby={undefined}
           onOpenAutoFocus={() => setQuery(takeQuestion() + takeLetters().replaceAll('\n', ''))}
         >
-          <Dialog.Title className="visually-hidden">{t('title')}</Dialog.Title>
-          <Command label={t('title')} shouldFilter={false} loop value={marked} onValueChange={setMarked}>
+          <Dialog.Title className="visually-hidden">{tShell('palette')}</Dialog.Title>
+          <Command label={tShell('palette')} shouldFilter={false} loop value={marked} onValueChange={setMarked}>
             <div className="palette__field">
               <Icon name="search" />
               <Command.Input
