@@ -26,6 +26,7 @@ test.each([1, 2, 3])(
     const { page, complaints, lesson } = await open('#lesson=the-house');
     await lesson.getByRole('button', { name: 'Next' }).click();
     await lesson.getByRole('radio', { name: /Software on a worker node/ }).click();
+    await lesson.getByRole('button', { name: 'Check' }).click();
     await lesson.getByRole('button', { name: /^Run/ }).click();
     await page.locator('.xterm-rows').getByText('deployment.apps/shop scaled').waitFor();
     expect(complaints).toEqual([]);

@@ -19,11 +19,9 @@ export function Progress() {
     <div className="card card--floating progress">
       <span>{label}</span>
       {!isInGuide && loading !== 'unread' && <ProgressBar label={label} />}
-      {!isInGuide && loading === 'unread' && (
-        <Button onClick={store().playback.getState().readAgain}>{tNotices('tryAgain')}</Button>
-      )}
+      {loading === 'unread' && <Button onClick={store().playback.getState().readAgain}>{tNotices('tryAgain')}</Button>}
       {!loading && <Button onClick={() => store().session.cancel()}>{t('cancel')}</Button>}
-      {!isInGuide && (loading === 'restoring' || loading === 'unread') && (
+      {(loading === 'unread' || (!isInGuide && loading === 'restoring')) && (
         <Button onClick={() => startShop(store())}>{t('loading.startFresh')}</Button>
       )}
       {waiting > 0 && <small role="status">{t('waiting', { count: waiting })}</small>}

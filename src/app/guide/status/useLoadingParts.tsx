@@ -22,25 +22,20 @@ function useHasLasted(isOn: boolean, durationMs: number): boolean {
 
 /** What the guide says while the page has no cluster to describe. Undefined at first, and when it has one. */
 export function useLoadingParts(isLoading: boolean): Partial<StatusDocument> | undefined {
-  const [{ t }, { t: tNotices }] = [useTexts('shell'), useTexts('notices')];
+  const { t } = useTexts('shell');
   const { playback, session } = store();
   const loading = useStore(playback, (state) => state.loading) ?? (store().options.attach ? 'connecting' : 'starting');
   if (!useHasLasted(isLoading, QUIET_MS)) return undefined;
-  const isRestoring = loading === 'restoring';
+  const [isRestoring, isUnread] = [loading === 'restoring', loading === 'unread'];
   const time = clockText(session.file.playheadUs);
   const description = hasWork(session.file) ? t('loading.startFreshNote') : undefined;
   const startFresh = { label: t('loading.startFresh'), description, run: () => startShop(store()) };
-  if (loading === 'unread') {
-    const primary = { label: tNotices('tryAgain'), run: playback.getState().readAgain! };
-    const sentences = firstSentences(t('loading.unreadText'));
-    return { id: loading, headline: t('loading.unread'), sentences, footer: { primary, quiet: startFresh } };
-  }
   const progress = { kind: 'figure', content: <ProgressBar label={t(`loading.${loading}`)} /> } as const;
   return {
     id: 'loading',
     headline: t(`loading.${loading}`),
-    sentences: firstSentences(isRestoring && t('loading.restoringText', { time })),
-    body: loading === 'connecting' ? undefined : { notice: [progress] },
+    sentences: firstSentences(isRestoring && t('loading.restoringText', { time }), isUnread && t('loading.unreadText')),
+    body: loading === 'connecting' || isUnread ? undefined : { notice: [progress] },
     footer: { primary: isRestoring ? startFresh : undefined },
   };
 }
