@@ -28,7 +28,7 @@ test.each([1, 2, 3])(
     await lesson.getByRole('radio', { name: /Software on a worker node/ }).click();
     await lesson.getByRole('button', { name: 'Check' }).click();
     await lesson.getByRole('button', { name: /^Run/ }).click();
-    await page.locator('.xterm-rows').getByText('deployment.apps/shop scaled').waitFor();
+    await lesson.getByRole('heading', { name: /receives the request/ }).waitFor();
     expect(complaints).toEqual([]);
   },
 );

@@ -38,11 +38,13 @@ async function duringUndo(): Promise<{ app: App; finish: () => void }> {
 test("a Run button's command doesn't depend on the terminal's panel", async () => {
   await openApp({ hash: `#md=${packText(RUN_LESSON)}` });
   const run = await find('button', /^Run/);
-  await act(async () => {
+  act(() => {
     fireEvent.click(run);
     store().settings.getState().change({ drawerOpen: false });
   });
   await logIs('kubectl create ns first');
+  // Nothing is waiting to take the keys either.
+  expect(fireEvent.keyDown(await find('button', 'Undo'), { key: 'Enter' })).toBe(true);
 });
 
 test('a Run button leaves a half-typed line at the prompt, and waits for a running command', async () => {
