@@ -1,5 +1,6 @@
 import { screen, waitFor, within } from '@testing-library/react';
 import { expect, test } from 'vitest';
+import { store } from '../../src/app/state/index.ts';
 import { openApp, type App } from '../harness/app.tsx';
 import { captionShows, click, find, inspector as findInspector, press, region, shows } from '../harness/app/find.ts';
 import { findEarlier, isNotOffered, offers } from '../harness/app/offers.ts';
@@ -133,6 +134,8 @@ test("a tutorial's first command offers an empty cluster, once", async () => {
   await typeKeys('kubectl create deployment nginx --image=nginx\n');
   await press('Start an empty cluster');
   await press('Run it');
+  await waitFor(() => expect(store().world.object('deployments/default/shop')).toBeUndefined());
+  await terminalShows(/^~ \$ kubectl create deployment nginx/);
   await terminalShows(/deployment\.apps\/nginx created/);
   const deployments = await app.command({ type: 'kubectl', line: 'get deployments -o name' });
   expect(deployments?.stdout).toBe('deployment.apps/nginx\n');

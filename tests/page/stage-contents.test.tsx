@@ -30,7 +30,8 @@ test('the stage draws the pods that kubectl lists on their nodes, also in the pa
   const expectListedPods = async (): Promise<void> => {
     await waitFor(() => expect(drawn()).toEqual(listed));
     const shop = await find('group', 'Deployment shop', await card('Control plane'));
-    expect(shop).toHaveAttribute('aria-description', '3 of 4 ready');
+    // The card's refreshes are throttled.
+    await waitFor(() => expect(shop).toHaveAttribute('aria-description', '3 of 4 ready'));
     expect(all('.slot--missing', shop)).toHaveLength(1);
     await waitFor(() => expect(all('[data-endpoint]')).toHaveLength(3));
   };

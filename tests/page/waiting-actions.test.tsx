@@ -1,4 +1,5 @@
 // What a person enters while the page starts, rewinds or replays.
+import { EditorView } from '@codemirror/view';
 import { act, fireEvent, screen, waitFor } from '@testing-library/react';
 import { expect, test, vi } from 'vitest';
 import { store } from '../../src/app/state/index.ts';
@@ -6,7 +7,7 @@ import { lessonShows, pressInLesson, says } from '../../src/features/lesson/test
 import { freshSession } from '../../src/protocol/index.ts';
 import { packText } from '../../src/protocol/text/packed-text.ts';
 import { openApp, type App } from '../harness/app.tsx';
-import { captionShows, find, press, shows } from '../harness/app/find.ts';
+import { captionShows, click, find, press, shows } from '../harness/app/find.ts';
 import { openTerminal, pressKey, prompted, terminalShows, typeKeys } from '../harness/app/terminal.ts';
 import { crashReplay, runWorkers, stallReplays } from '../harness/app/worker.ts';
 import { RUN_LESSON } from '../harness/run-lesson.ts';
@@ -86,7 +87,7 @@ test('actions wait for a replay and run in order, and a half-typed line stays', 
   void store().branches.undo();
   powerOff('node-2');
   await typeKeys('echo thr');
-  await shows('Your 3 actions run when this is done.');
+  await shows('Waiting to run: echo one, Power off: node-1, Power off: node-2');
   finish();
   await logIs('echo one', 'power-off node-2');
   await terminalShows(/^one\s+~ \$ echo thr/m);
@@ -226,12 +227,36 @@ test('a line that is entered during a restore runs nowhere after Start fresh', a
   const finish = stallReplays();
   act(() => session.start(session.file, { immediate: true, place: present }));
   store().type('echo mine\n');
-  await shows('Your action runs when this is done.');
+  await shows('Waiting to run: echo mine');
   await press('Start fresh');
   finish();
   await shows("the cluster that it was meant for isn't open.echo mine");
   await app.wait(500);
   expect(JSON.stringify([log(), await app.finish(session.saved.peek(present))])).not.toContain('echo mine');
+});
+
+test('a line that is entered right after Run in the YAML editor runs in the new cluster', async () => {
+  await openApp({ first: true, hash: '' });
+  await press('Try your own YAML');
+  const editor = EditorView.findFromDOM(await find('textbox', 'Your YAML'))!;
+  act(() =>
+    editor.dispatch({ changes: { from: 0, insert: 'apiVersion: v1\nkind: ConfigMap\nmetadata: {name: a}\n' } }),
+  );
+  const run = await find('button', 'Run');
+  act(() => {
+    fireEvent.click(run);
+    store().type('echo mine\n');
+  });
+  await logIs('import', 'echo mine');
+});
+
+test("Apply in the Manifest panel isn't said to be interrupted when its replay is canceled", async () => {
+  await duringUndo();
+  await click('tab', 'Manifest');
+  await press('Apply');
+  await press('Cancel');
+  await shows("This didn't run");
+  expect(document.body).not.toHaveTextContent('The timeline changed');
 });
 
 test('a reload gives back what was waiting, once', async () => {

@@ -1,4 +1,4 @@
-import { useCallback, useEffect, useState, type ReactNode } from 'react';
+import { useCallback, useEffect, useRef, useState, type ReactNode } from 'react';
 import { useTexts } from '../i18n/index.ts';
 import { store } from '../state/index.ts';
 import { Button } from '../ui/Button.tsx';
@@ -14,9 +14,11 @@ interface SavedList<T> {
 export function useSavedList<T>(read: () => Promise<readonly T[]>): SavedList<T> {
   const [{ t }, { t: tNotices }] = [useTexts('sessions'), useTexts('notices')];
   const [state, setState] = useState<{ readonly list: readonly T[]; readonly error?: Error | undefined }>();
+  const isOpen = useRef(false);
   const refresh = useCallback(() => {
     const { session } = store();
     const show = (list: readonly T[], error = session.saved.readError): void => {
+      if (!isOpen.current) return;
       setState({ list, error });
       if (!error) store().forget(({ key }) => key === 'unread');
     };
@@ -25,7 +27,11 @@ export function useSavedList<T>(read: () => Promise<readonly T[]>): SavedList<T>
       .then(read)
       .then(show, (error: Error) => show([], error));
   }, [read]);
-  useEffect(refresh, [refresh]);
+  useEffect(() => {
+    isOpen.current = true;
+    refresh();
+    return () => void (isOpen.current = false);
+  }, [refresh]);
   const problem = state?.error && (
     <p role="alert">
       {t('unreadable', { message: state.error.message })}{' '}

@@ -1,9 +1,14 @@
 import { useStore } from 'zustand';
+import type { SimulationCommand } from '../../protocol/index.ts';
 import { ProgressBar } from '../guide/status/ProgressBar.tsx';
 import { useTexts } from '../i18n/index.ts';
-import { pageState, store } from '../state/index.ts';
+import { actionLabel } from '../kit/faults/index.ts';
+import { pageState, store, wordsOf } from '../state/index.ts';
 import { startShop } from '../state/activities/start-shop.ts';
 import { Button } from '../ui/Button.tsx';
+
+const labelOf = (command: SimulationCommand): string =>
+  command.type === 'fault' ? actionLabel({ fault: command.fault, target: String(command.target) }) : wordsOf(command);
 
 /** Tells of a long operation over the stage. While a cluster loads, a visible guide has the bar and the way out. */
 export function Progress() {
@@ -11,7 +16,9 @@ export function Progress() {
   const progress = useStore(store().playback, ({ progress }) => progress?.what);
   const loading = useStore(store().playback, (state) => state.loading);
   const isGuideShown = useStore(pageState, (state) => state.isGuideShown);
-  const waiting = useStore(store().queue.entries, (entries) => entries.filter(({ command }) => command).length);
+  const waiting = useStore(store().queue.entries, (entries) =>
+    entries.flatMap(({ command }) => (command ? labelOf(command) : [])).join(', '),
+  );
   if (!progress && !loading) return null;
   const label = loading ? t(`loading.${loading}`) : t(progress === 'start' ? 'preparing' : 'replaying');
   const isInGuide = isGuideShown && loading !== null;
@@ -24,7 +31,7 @@ export function Progress() {
       {(loading === 'unread' || (!isInGuide && loading === 'restoring')) && (
         <Button onClick={() => startShop(store())}>{t('loading.startFresh')}</Button>
       )}
-      {waiting > 0 && <small role="status">{t('waiting', { count: waiting })}</small>}
+      {waiting && <small role="status">{t('waiting', { actions: waiting })}</small>}
     </div>
   );
 }

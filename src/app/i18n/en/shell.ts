@@ -42,8 +42,7 @@ export const shell = {
   skipToStage: 'Skip to the stage',
   brand: 'Kubeglass',
   home: 'Go to the first screen',
-  waiting_one: 'Your action runs when this is done.',
-  waiting_other: 'Your {{count}} actions run when this is done.',
+  waiting: 'Waiting to run: {{actions}}',
   loading: {
     restoring: 'Restoring your cluster',
     restoringText: "Kubeglass is running your saved commands again, up to {{time}} on the cluster's clock.",

@@ -45,8 +45,7 @@ export const shell: Translation<typeof english> = {
   skipToStage: '스테이지로 건너뛰기',
   brand: 'Kubeglass',
   home: '첫 화면으로 이동',
-  waiting_one: '끝나면 입력한 작업을 실행합니다.',
-  waiting_other: '끝나면 입력한 작업 {{count}}개를 실행합니다.',
+  waiting: '실행 대기 중: {{actions}}',
   loading: {
     restoring: '클러스터를 복원하고 있습니다',
     restoringText: '저장된 명령을 클러스터 시각 {{time}}까지 다시 실행하고 있습니다.',

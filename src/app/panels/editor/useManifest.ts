@@ -2,6 +2,7 @@ import { useEffect, useState } from 'react';
 import { Excess, type CommandResult, type SimulationCommand } from '../../../protocol/index.ts';
 import { useTexts } from '../../i18n/index.ts';
 import { store, wordsOf } from '../../state/index.ts';
+import { Interrupted } from '../../state/session/index.ts';
 import { locate, type PlacedProblem } from './locate.ts';
 import { slipBehind, type Slip } from './slips.ts';
 
@@ -79,10 +80,11 @@ export function useManifest(text: string) {
         setAnswered({ text, problems: locate(text, result.problems) });
         return result;
       })
-      .catch(
-        (error: unknown) =>
-          void refuse(error instanceof Excess ? tNotices(`excess.${error.reason}`) : t('manifest.interrupted')),
-      )
+      .catch((error: unknown) => {
+        // A notice says why it was refused.
+        if (error instanceof Interrupted && error.isRefusal) return void setOutcome(undefined);
+        return void refuse(error instanceof Excess ? tNotices(`excess.${error.reason}`) : t('manifest.interrupted'));
+      })
       .finally(() => setBusy(false));
   };
   const isAnswered = answered.text === text;

@@ -102,7 +102,7 @@ function Places({ problems }: { readonly problems: readonly PlacedProblem[] }) {
 /** The API server runs in virtual time, so it can't respond while the simulation is paused. */
 function Waiting() {
   const { t } = useTexts('panels');
-  const paused = useStore(store().playback, (state) => state.clock.paused && state.progress === null);
+  const paused = useStore(store().playback, (state) => state.clock.paused && !state.progress && !state.loading);
   if (!paused) return <p className="manifest__hint">{t('manifest.working')}</p>;
   return (
     <div className="card--well tone--wait manifest__paused" role="status">

@@ -349,6 +349,8 @@ export class Emulator {
     if (input.endsWith('\n')) this.unconfirmed.push(input);
     this.events.onInput(input, () => {
       if (!this.terminal.element?.isConnected) return;
+      // Cancel had the focus, and is gone.
+      if (document.activeElement === document.body) this.focus();
       if (this.input === '') this.line = input.trimEnd();
       this.showAll();
       this.readWhenPrompted(true);

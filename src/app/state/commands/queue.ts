@@ -71,8 +71,9 @@ export class ActionQueue {
   private async run({ run, command, host }: Entry): Promise<Ending> {
     const { session, playback } = this.store;
     // A replay is planned from the log and the page's history, so both must be complete.
-    const isComplete = (): boolean => session.outbox.given.length === 0 && !playback.getState().loading;
-    const isFree = (): boolean => session.hasWorld && !session.next && (command !== undefined || isComplete());
+    const isComplete = (): boolean => session.given.length === 0 && !playback.getState().loading;
+    const isFree = (): boolean =>
+      session.hasWorld && !(session.expected ?? session.next) && (command !== undefined || isComplete());
     while (!isFree()) await when(this.store, isFree);
     return host !== session.destination ? 'canceled' : run();
   }

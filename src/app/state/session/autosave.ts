@@ -1,5 +1,5 @@
 import type { SessionFile } from '../../../protocol/index.ts';
-import type { SessionNotice } from './listener.ts';
+import type { SessionNotice, StartOptions } from './listener.ts';
 import type { SavedSessions } from './saved-sessions.ts';
 import type { Origin } from './user-work.ts';
 
@@ -15,12 +15,12 @@ export class Autosave {
   private failure: AbortController | undefined;
   private readonly saved: SavedSessions;
   private readonly present: () => SessionFile;
-  private readonly onFailure: (notice: SessionNotice) => void;
+  private readonly notify: (notice: SessionNotice) => void;
 
-  constructor(saved: SavedSessions, present: () => SessionFile, onFailure: (notice: SessionNotice) => void) {
+  constructor(saved: SavedSessions, present: () => SessionFile, notify: (notice: SessionNotice) => void) {
     this.saved = saved;
     this.present = () => this.held ?? present();
-    this.onFailure = onFailure;
+    this.notify = notify;
   }
 
   /** Whether the last save failed. */
@@ -57,8 +57,11 @@ export class Autosave {
     return this.saved.leave(place, origin);
   }
 
-  hold(isHeld: boolean): void {
-    this.held = isHeld ? this.present() : undefined;
+  /** Call this before another session takes over, so that it is never saved over the one that is open. */
+  leaveFor(session: SessionFile, { place, origin, detour }: StartOptions = {}): void {
+    if (detour) return void (this.held = detour === 'begin' ? this.present() : undefined);
+    const id = this.leave(place, origin && { kind: origin, commands: session.commands.length });
+    if (id !== undefined && place === undefined) this.notify({ about: 'kept', id });
   }
 
   private async write(): Promise<void> {
@@ -72,7 +75,7 @@ export class Autosave {
       if (this.failure) return;
       this.failure = new AbortController();
       const message = error instanceof Error ? error.message || error.name : String(error);
-      this.onFailure({ about: 'not-saved', message, until: this.failure.signal });
+      this.notify({ about: 'not-saved', message, until: this.failure.signal });
     }
   }
 }

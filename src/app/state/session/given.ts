@@ -4,21 +4,8 @@ import {
   type LoggedCommand,
   type SessionFile,
   type SimulationCommand,
-  type ViewerMessage,
 } from '../../../protocol/index.ts';
 import type { Reset, SessionNotice } from './listener.ts';
-
-/** What the page has said to a host that hasn't taken it in yet. */
-export class Outbox {
-  /** Messages queued until the host is ready. */
-  readonly early: ViewerMessage[] = [];
-  /** Commands that were sent to the host but aren't logged yet. */
-  readonly given: SimulationCommand[] = [];
-
-  get unlogged(): SimulationCommand[] {
-    return [...this.given, ...this.early.flatMap((said) => (said.type === 'command' ? [said.command] : []))];
-  }
-}
 
 /** Appends entries to a session's log, and moves the playhead so that a replay reaches the last one. */
 export function withCommands(session: SessionFile, entries: readonly LoggedCommand[]): SessionFile {

@@ -92,6 +92,8 @@ export interface StartOptions {
 export interface Next extends StartOptions {
   readonly port: HostPort;
   readonly session: SessionFile;
+  /** Its `Session.destination`. */
+  readonly identity: object;
   /** Whether the previous session's clock was running. */
   readonly played: boolean;
 }

@@ -15,7 +15,7 @@ import { Connection } from './connection.ts';
 import { Crashes } from './crashes.ts';
 import type { HostPort } from './host-port.ts';
 import { findLast, findLinked, findSaved, originOfLink, standsAlone } from './found.ts';
-import { afterReset, notesOf, noticesOf, Outbox, withCommands, withExitCode, withGiven } from './given.ts';
+import { afterReset, notesOf, noticesOf, withCommands, withExitCode, withGiven } from './given.ts';
 import { Autosave } from './autosave.ts';
 import type { Next, Reset, SessionListener, SessionNotice, StartOptions, PageSurroundings } from './listener.ts';
 import { Replies, type Ending, type OnReset } from './replies.ts';
@@ -36,6 +36,8 @@ export class Session {
   /** Counts requests to open a session. Only the latest one is carried out. */
   private requests = 0;
   private identity: object = {};
+  /** Stands for a session that is about to be started. See `expectSession`. */
+  expected: object | undefined;
   private branchNumber = 0;
   private current: SessionFile = freshSession();
   readonly keeper: Autosave;
@@ -46,7 +48,10 @@ export class Session {
   private readonly signing = new Signing();
   private playsAfterReset = true;
   private attached = false;
-  readonly outbox = new Outbox();
+  /** Messages queued until the host is ready. */
+  private readonly early: ViewerMessage[] = [];
+  /** Commands that were sent to the host but aren't logged yet. */
+  readonly given: SimulationCommand[] = [];
   private readonly notify = (notice: SessionNotice): void => this.listener?.notice(notice);
   private readonly connection = new Connection(this.notify);
   private readonly world: PageSurroundings;
@@ -64,7 +69,7 @@ export class Session {
 
   /** The session file that reproduces the run so far, with pending commands at the end of its log. */
   get file(): SessionFile {
-    return withGiven(this.current, this.outbox.unlogged);
+    return withGiven(this.current, this.given);
   }
 
   /** Opens the link's session, the server's, the saved one or a new one. `isResuming` takes the saved one, paused. */
@@ -82,7 +87,7 @@ export class Session {
     const session = linked ?? last?.session ?? this.world.first ?? freshSession();
     // Don't overwrite an unreadable session, because a newer Kubeglass may read it. A linked one gets a new ID.
     if (last && !last.session) this.keeper.leave();
-    if (linked) this.leaveFor(session, { origin: originOfLink(hash) });
+    if (linked) this.keeper.leaveFor(session, { origin: originOfLink(hash) });
     this.load(session, { paused: isResuming });
     // Save right away, because the page removes the link from the URL after opening it.
     if (linked) await this.keeper.now();
@@ -138,10 +143,13 @@ export class Session {
     if (this.attached && !this.isStudent && !this.connection.opensPrivately(session, options))
       return this.onReplaceServed(session, () => this.port?.post({ type: 'start', session }));
     this.requests++;
+    const identity = this.expected ?? {};
+    this.expected = undefined;
     this.forgetNext();
-    if (!this.hasWorld || options.immediate) return (this.leaveFor(session, options), this.load(session, options));
+    if (!this.hasWorld || options.immediate)
+      return (this.keeper.leaveFor(session, options), this.load(session, options, identity));
     if (!this.attached) this.clock({ type: 'pause' });
-    this.next = { ...options, session, played: this.plays && !this.attached, port: this.connect(session) };
+    this.next = { ...options, session, identity, played: this.plays && !this.attached, port: this.connect(session) };
     // A large cluster reports no progress until its machines are created.
     this.listener?.progress({ type: 'progress', what: 'start', fraction: 0, done: false });
   }
@@ -160,21 +168,14 @@ export class Session {
 
   /** Identifies the `wanted` session. It stays the same when that opens, and when its host is restarted. */
   get destination(): object {
-    return this.next ?? this.identity;
-  }
-
-  /** Call this before another session takes over, so that it is never saved over the one that is open. */
-  private leaveFor(session: SessionFile, { place, origin, detour }: StartOptions = {}): void {
-    this.replies.endReplay('canceled');
-    if (detour) return this.keeper.hold(detour === 'begin');
-    const id = this.keeper.leave(place, origin && { kind: origin, commands: session.commands.length });
-    if (id !== undefined && place === undefined) this.listener?.notice({ about: 'kept', id });
+    return this.expected ?? this.next?.identity ?? this.identity;
   }
 
   /** Opens a session without waiting for its cluster. Slides added before any session was found go into it. */
-  private load(session: SessionFile, options?: StartOptions): void {
+  private load(session: SessionFile, options?: StartOptions, identity: object = {}): void {
     this.forgetNext();
-    if (this.port) this.identity = {};
+    this.replies.endReplay('canceled');
+    if (this.port) this.identity = identity;
     const early = !this.port && this.branchNumber === 0 && this.current.bookmarks;
     this.replace(early ? { ...session, bookmarks: [...(session.bookmarks ?? []), ...early] } : session, options);
     if (early) void this.saveNow();
@@ -198,7 +199,7 @@ export class Session {
       },
       failed: (reason) => {
         if (this.next?.port === port) this.giveUp({ about: 'not-started', message: reason });
-        else if (this.port === port) this.recover(reason, withGiven(this.current, this.outbox.given));
+        else if (this.port === port) this.recover(reason, this.file);
       },
     });
     port.post({ type: 'start', session });
@@ -214,13 +215,14 @@ export class Session {
   private prepare(message: HostMessage): void {
     if (message.type === 'progress') return message.done ? undefined : this.listener?.progress(message);
     if (message.type === 'crashed') return this.giveUp({ about: 'not-started', message: message.message });
-    const { port, session, paused = false, ...options } = this.next!;
+    const { port, session, identity, paused = false, ...options } = this.next!;
     if (message.type === 'download' && message.state === 'failed')
       return this.giveUp({ about: 'download-failed', retry: () => this.start(session, { ...options, paused }) });
     if (message.type !== 'reset') return;
-    [this.identity, this.next] = [this.next!, undefined];
+    [this.identity, this.next] = [identity, undefined];
     // Save first, because `hangUp` clears the pending commands.
-    this.leaveFor(session, options);
+    this.keeper.leaveFor(session, options);
+    this.replies.endReplay('canceled');
     this.hangUp();
     this.port = port;
     this.current = session;
@@ -236,8 +238,8 @@ export class Session {
 
   /** Sends a message, or queues it until the host is ready. */
   private say(message: ViewerMessage): void {
-    if (!this.hasWorld) return void this.outbox.early.push(message);
-    if (message.type === 'command' && !this.attached) this.outbox.given.push(message.command);
+    if (!this.hasWorld) return void this.early.push(message);
+    if (message.type === 'command' && !this.attached) this.given.push(message.command);
     this.port?.post(message);
   }
 
@@ -292,7 +294,7 @@ export class Session {
         return this.frame(message, this.port);
       case 'logged':
         this.signing.logged();
-        this.outbox.given.shift();
+        this.given.shift();
         this.current = withCommands(this.current, [message.entry]);
         void this.saveNow();
         return this.listener?.logged(message.entry);
@@ -316,12 +318,6 @@ export class Session {
     }
   }
 
-  /** Browsers remember a failed `import()` for as long as the worker lives, so trying again takes a new one. */
-  private restart(): void {
-    const paused = !(this.hasWorld ? this.plays : this.playsAfterReset);
-    if (this.isOwn) this.replace(withGiven(this.current, this.outbox.given), { paused });
-  }
-
   private reset(message: Reset): void {
     if (this.hasWorld) this.replies.interrupt('the timeline changed before the reply arrived');
     const notices = noticesOf(message, this.current, !this.hasWorld && !this.attached);
@@ -333,7 +329,7 @@ export class Session {
     for (const notice of notices) this.listener?.notice(notice);
     if (this.attached) this.connection.there(message.readOnly === true);
     if (this.playsAfterReset) this.clock({ type: 'play' });
-    for (const said of this.outbox.early.splice(0)) this.say(said);
+    for (const said of this.early.splice(0)) this.say(said);
     this.replies.takeReset(left);
     void this.saveNow();
   }
@@ -364,6 +360,11 @@ export class Session {
     else this.hangUp();
   }
 
+  /** Browsers remember a failed `import()` for as long as the worker lives, so trying again takes a new one. */
+  private restart(): void {
+    if (this.isOwn) this.replace(this.file, { paused: !(this.hasWorld ? this.plays : this.playsAfterReset) });
+  }
+
   /** Ends the session and closes its hosts. */
   close(): void {
     this.forgetNext();
@@ -376,7 +377,7 @@ export class Session {
     this.port = undefined;
     if (this.hasWorld) this.replies.interrupt('the simulation was restarted before the reply arrived');
     this.hasWorld = false;
-    this.outbox.given.length = 0;
+    this.given.length = 0;
     this.replies.endReplay('failed');
   }
 

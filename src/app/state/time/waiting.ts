@@ -22,6 +22,16 @@ export function isLoaded(store: Store): boolean {
 
 export const whenLoaded = (store: Store): Promise<void> => when(store, () => isLoaded(store));
 
+/** Makes actions wait for the session that starts next, while it's being made. Call the result if none will start. */
+export function expectSession({ session, playback }: Store): () => void {
+  const expected = (session.expected = {});
+  return () => {
+    if (session.expected === expected) session.expected = undefined;
+    // This wakes the queue.
+    playback.setState({});
+  };
+}
+
 /**
  * Starts a session, and resolves to true when it has replaced the open one. Its first frame comes later. Resolves to
  * false if it fails to start, or if the user cancels it or opens something else first.

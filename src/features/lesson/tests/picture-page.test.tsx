@@ -97,8 +97,12 @@ test("a command during a replayed message stays in its step, and the step's pict
   );
   await pressInLesson('Run');
   await screen.findByRole('group', { name: 'Arrow 1' });
-  void store().act({ type: 'kubectl', line: 'create configmap late' });
+  let exitCode: number | undefined;
+  void store()
+    .act({ type: 'kubectl', line: 'create configmap late' })
+    .then((result) => (exitCode = result.exitCode));
   await screen.findByRole('group', { name: 'Arrow 2' });
+  await waitFor(() => expect(exitCode).toBe(0));
   await says('Sent');
   await pressInLesson("Show this step's picture");
   await waitFor(() => expect(screen.queryByRole('group', { name: 'Arrow 2' })).toBeNull());

@@ -78,10 +78,10 @@ test("a failed test plays by itself and is then explained, and the learner's clu
 test('a goal is solved in its manifest, and waits for Next with the results before and after', async () => {
   const app = await openApp({ hash: `#md=${packText(withManifest())}` });
   const solve = async (): Promise<void> => {
-    await edit('sky: red', 'sky: blue');
     await pressInLesson('Apply');
     await says('Solved');
   };
+  await edit('sky: red', 'sky: blue');
   await solve();
   await lessonShows('ConfigMap color- sky: red+ sky: blue');
   expect(['Before your change', 'With your change'].map(outputOf)).toEqual(['red', 'blue']);

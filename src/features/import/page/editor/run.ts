@@ -3,7 +3,7 @@ import { createStore } from 'zustand/vanilla';
 import { translate } from '../../../../app/i18n/index.ts';
 import { markCluster, type OpenCluster } from '../../../../app/state/activities/activity-switch.ts';
 import { navigate, SCRIPTED, store } from '../../../../app/state/index.ts';
-import { startSession } from '../../../../app/state/time/waiting.ts';
+import { expectSession, startSession } from '../../../../app/state/time/waiting.ts';
 import { freshSession, type SessionFile } from '../../../../protocol/index.ts';
 import type { ImportFile, ImportOptions, ImportResult, ImportSummary } from '../../logic/types.ts';
 import { type Choices, DEFAULT_CHOICES, optionsOf } from '../choices.ts';
@@ -147,12 +147,14 @@ function follow(event: TrialEvent, afterward?: () => void): void {
   runState.setState({ attempt: { files: rendered ?? files, summary: event.summary } });
 }
 
-/** Pauses the cluster that is about to be replaced, to free the CPU. It resumes if nothing replaces it. */
+/** Pauses the cluster that is about to be replaced, to free the CPU, and holds commands. It resumes if nothing replaces it. */
 function holdClock(): void {
   const [resume, before] = [store().holdTime(), runState.getState().last];
+  const release = expectSession(store());
   const stop = runState.subscribe(({ attempt, last }) => {
     if (attempt && !attempt.failure) return;
     stop();
+    release();
     if (last === before) resume();
   });
 }

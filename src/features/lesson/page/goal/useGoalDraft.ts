@@ -61,6 +61,8 @@ class GoalDraft {
   /** Identifies the goal in storage. */
   private readonly id: string;
   private isApplying = false;
+  /** The last Apply, until it has ended. */
+  private applying: { readonly text: string; readonly ended: Promise<void> } | undefined;
   /** The text as the learner last left it, without what it has taken over from the source since. */
   private typed: string | undefined;
   /** The branch of the timeline that `base` is from. */
@@ -113,7 +115,15 @@ class GoalDraft {
   }
 
   /** Does nothing if there is a conflict that the learner hasn't seen. `send` runs the command that has the result. */
-  async apply(send: Send): Promise<void> {
+  apply(send: Send): Promise<void> {
+    const [{ text }, last] = [this.state.getState(), this.applying];
+    if (last?.text === text) return last.ended;
+    const next = last ? last.ended.then(() => this.applyInTurn(send)) : this.applyInTurn(send);
+    const ended = next.finally(() => void (this.applying?.ended === ended && (this.applying = undefined)));
+    return (this.applying = { text, ended }).ended;
+  }
+
+  private async applyInTurn(send: Send): Promise<void> {
     store().storyPlayer.over();
     store().toPresent();
     try {
@@ -129,7 +139,7 @@ class GoalDraft {
   private async applyNow(before: DraftState, send: Send): Promise<void> {
     await this.follow();
     const { text, conflicts, drift } = this.state.getState();
-    if (this.isApplying || conflicts.length + drift.length > before.conflicts.length + before.drift.length) return;
+    if (conflicts.length + drift.length > before.conflicts.length + before.drift.length) return;
     // An invalid text hasn't followed the cluster, and kubectl would apply its valid objects.
     if (!isReadable(text)) return void (await send({ type: 'apply', manifest: text, dryRun: 'client' }));
     this.isApplying = true;
