@@ -23,7 +23,7 @@ async function open(hash: string) {
 test.each([1, 2, 3])(
   "the first lesson's Run button runs its command when it first opens the terminal (%i)",
   async () => {
-    const { page, complaints, lesson } = await open('#lesson=the-house');
+    const { complaints, lesson } = await open('#lesson=the-house');
     await lesson.getByRole('button', { name: 'Next' }).click();
     await lesson.getByRole('radio', { name: /Software on a worker node/ }).click();
     await lesson.getByRole('button', { name: 'Check' }).click();
