@@ -93,7 +93,7 @@ export function keepWaitingCommands(store: Store): void {
   for (const command of left) store.tell(refusalOf(command, 'reloaded'));
   keep('kubeglass.waiting', undefined, 'tab');
   addEventListener('pagehide', () => {
-    const commands = store.queue.entries.getState().flatMap(({ command }) => command ?? []);
+    const { commands } = store.queue;
     keep('kubeglass.waiting', commands.length > 0 ? JSON.stringify(commands) : undefined, 'tab');
   });
 }

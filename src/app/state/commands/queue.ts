@@ -40,6 +40,11 @@ export class ActionQueue {
     this.store = store;
   }
 
+  /** The commands that haven't been sent yet, in order. */
+  get commands(): SimulationCommand[] {
+    return this.entries.getState().flatMap(({ command }) => command ?? []);
+  }
+
   add(action: Action): Turn {
     const entries = this.entries.getState();
     if (action.key !== undefined && action.key === entries.at(-1)?.key) return entries.at(-1)!.turn;

@@ -112,6 +112,7 @@ test("Try again undoes what interrupted Kubernetes' round, also after a reload",
   run.player.answer(1);
   await run.leave();
   const { store } = run.tab;
+  await run.tab.until(() => store.queue.commands.length === 0);
   const [count, { nowUs }] = [run.setupCount, store.playback.getState()];
   await run.until(() => store.playback.getState().nowUs > nowUs + 100_000_000);
   store.type('kubectl scale deployment shop --replicas=6\n');
@@ -146,6 +147,7 @@ test('an embedded lesson, which stores no place, continues after an error', asyn
   const run = await begun(web, true);
   await run.leave();
   await run.reenter('an error');
+  await run.tab.until(() => run.tab.store.queue.commands.length === 0);
   expect([run.state.at, run.state.waiting, run.setupCount]).toEqual([0, 'watching', 1]);
   run.tab.close();
 });

@@ -38,14 +38,16 @@ export class StepSetup {
     this.store = store;
   }
 
-  /** Performs the actions, except those that the log already has because the previous step was `left` before. */
+  /** Performs the actions, except those in the log or the queue because the previous step was `left` before. */
   start(actions: readonly Action[], left: Visit | undefined): void {
-    const { commands } = this.store.session.file;
+    const { file } = this.store.session;
+    const queued = this.store.queue.commands.map((command) => ({ atUs: file.playheadUs, command }));
+    const commands = [...file.commands, ...queued];
     const logged = positionsIn(commands, actions, left);
     const missing = actions.slice(logged.length);
     const positions = [...logged, ...missing.map((_, index) => commands.length + index)];
     this.started = actions.map((action, index) => ({ action, position: positions[index]! }));
-    this.pending += missing.length;
+    this.pending += positions.filter((position) => position >= file.commands.length).length;
     this.startUs = commands[logged[0] ?? -1]?.atUs ?? this.store.playback.getState().nowUs;
     for (const action of missing) void performQuietly(this.store, action, SETUP_TERMINAL);
   }
