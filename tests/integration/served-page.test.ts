@@ -59,11 +59,15 @@ const serverDeck = () => expect.poll(async () => (await control('GET', 'deck')).
 const classClock = async (): Promise<unknown> => (await fetch(`${server.url}/kubeglass/v1/state`)).json();
 const hasClassWork = async (): Promise<boolean> => (await fetch(`${server.url}/api/v1/namespaces/class-work`)).ok;
 
+/** Cuts the connection of the page that connected last. */
+let disconnect: () => void;
+
 /** A page that the server provides. It can also run a cluster of its own. */
 async function visit(headers: Record<string, string>, { url } = server): Promise<Tab> {
   const attach: Connect = (listener) => {
     const socket = new WebSocket(`${url.replace('http', 'ws')}/kubeglass/v1/viewer`, { headers });
     socket.on('message', (data: Buffer) => listener.message(JSON.parse(data.toString()) as HostMessage));
+    disconnect = () => listener.failed('the connection was lost');
     return { post: (message) => socket.send(JSON.stringify(message)), close: () => socket.terminate() };
   };
   const feed = createServerFeed();
@@ -88,6 +92,41 @@ async function backedUpSlides(tab: Tab): Promise<unknown> {
   const { saved } = tab.store.session;
   return ((await saved.peek((await saved.list())[0]!.id)) as SessionFile).bookmarks;
 }
+
+test('a command that loses its connection comes back, and the next one waits for the new connection', async () => {
+  const tab = await visit(teacher);
+  await post('/kubeglass/v1/clock', { paused: true });
+  tab.store.type('sleep 1000\n');
+  await tab.until(() => tab.store.queue.commands.length === 0);
+  disconnect();
+  await tab.until(() => noticeOf(tab, 'not-run.unanswered') !== undefined);
+  expect(noticeOf(tab, 'not-run.unanswered')!.code).toBe('sleep 1000');
+  const result = tab.store.act({ type: 'kubectl', line: 'get ns class-work -o name' });
+  await post('/kubeglass/v1/clock', { paused: false });
+  expect((await result).stdout).toBe('namespace/class-work\n');
+});
+
+test("Cancel ends a server's replay, and gives back the command that waited for it", async () => {
+  const tab = await visit(teacher);
+  const { store } = tab;
+  store.clock({ type: 'advance', toUs: 1_800_000_000 });
+  await tab.until(() => store.playback.getState().nowUs >= 1_800_000_000);
+  const { branch } = store.playback.getState();
+  const stop = store.playback.subscribe(({ progress }) => void (progress && (stop(), store.session.cancel())));
+  store.seek(1_799_000_000);
+  store.type('kubectl create ns late\n');
+  await tab.until(() => noticeOf(tab, 'not-run.canceled') !== undefined);
+  expect(store.playback.getState()).toMatchObject({ branch, playheadUs: 1_799_000_000 });
+  expect(JSON.stringify(await store.session.whole())).not.toContain('ns late');
+});
+
+test('a viewer who may only read gets back a command in the past, instead of waiting for its replay', async () => {
+  const tab = await visit({});
+  tab.store.seek(0);
+  tab.store.type('kubectl get pods\n');
+  await tab.until(() => noticeOf(tab, 'not-run.failed') !== undefined);
+  expect(tab.store.queue.commands).toEqual([]);
+});
 
 test('slides are in the downloaded session, and reach another browser through the server', async () => {
   const { store } = await visit(teacher);

@@ -43,6 +43,7 @@ export const notices = {
     failed: "This didn't run, because the rewind that it was waiting for failed.",
     elsewhere: "This didn't run, because the cluster that it was meant for isn't open.",
     outdated: "This didn't run, because the lesson went back to an earlier step.",
+    unanswered: 'The connection was lost before this finished. Check whether it ran before you repeat it.',
     reloaded: "This didn't run, because the page was reloaded while it was waiting.",
   },
   'terminal-busy': "This runs when the terminal's current command ends. To stop that command, press Ctrl+C there.",

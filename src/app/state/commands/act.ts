@@ -7,7 +7,7 @@ import { isPast } from '../time/playback.ts';
 import { wordsOf } from './command-words.ts';
 import { isTerminalBusy } from './transcripts.ts';
 
-type Reason = 'canceled' | 'failed' | 'elsewhere' | 'outdated' | 'reloaded';
+type Reason = 'canceled' | 'failed' | 'elsewhere' | 'outdated' | 'reloaded' | 'unanswered';
 
 /** The notice that a command didn't run. It has the command's whole text, to copy or to download. */
 function refusalOf(command: SimulationCommand, reason: Reason): Omit<Notice, 'id'> {
@@ -24,7 +24,7 @@ function refusalOf(command: SimulationCommand, reason: Reason): Omit<Notice, 'id
 export function inTurn<T>(
   store: Store,
   command: SimulationCommand,
-  send: () => T | Promise<T>,
+  send: () => Promise<T>,
   applies = (): boolean => true,
 ): Promise<T> {
   const { session } = store;
@@ -35,8 +35,14 @@ export function inTurn<T>(
     store.tell(refusalOf(command, reason));
     throw new Interrupted(`the command didn't run (${reason})`, true);
   };
+  const tellIfCutOff = (error: unknown): never => {
+    // A worker's commands are replayed after a crash, but nothing says whether a server got this one.
+    if (session.isServed && !session.hasWorld && host === session.destination)
+      store.tell(refusalOf(command, 'unanswered'));
+    throw error;
+  };
   return store.branches.forkHere(command).ended({
-    done: () => (applies() ? send() : refuse('outdated')),
+    done: () => (applies() ? send().catch(tellIfCutOff) : refuse('outdated')),
     canceled: () => refuse(host === session.destination ? 'canceled' : 'elsewhere'),
     failed: () => refuse('failed'),
   });
