@@ -30,8 +30,7 @@ test('the stage draws the pods that kubectl lists on their nodes, also in the pa
   const expectListedPods = async (): Promise<void> => {
     await waitFor(() => expect(drawn()).toEqual(listed));
     const shop = await find('group', 'Deployment shop', await card('Control plane'));
-    // The card's refreshes are throttled.
-    await waitFor(() => expect(shop).toHaveAttribute('aria-description', '3 of 4 ready'));
+    expect(shop).toHaveAttribute('aria-description', '3 of 4 ready');
     expect(all('.slot--missing', shop)).toHaveLength(1);
     await waitFor(() => expect(all('[data-endpoint]')).toHaveLength(3));
   };
@@ -40,6 +39,8 @@ test('the stage draws the pods that kubectl lists on their nodes, also in the pa
   await kubectl('scale deployment shop --replicas=0');
   await app.advanceBy(40_000);
   await select('.request-failure');
+  // The Deployment's card is throttled, so it follows at once only after a pause.
+  await app.wait(1_000);
   await app.command({ type: 'seek', virtualTimeMs: nowMs - 1 });
   await expectListedPods();
 });
