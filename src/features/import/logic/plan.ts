@@ -26,6 +26,7 @@ import { appSetup, type Setup, withUsers } from './app/plan.ts';
 import { withPlanned } from './app/stand-ins.ts';
 import { idOf } from './app/workloads.ts';
 import { forCreation, simulatePodSpecs } from './clean.ts';
+import { isDumped } from './dump.ts';
 import { type Manifests, manifestsIn } from './files.ts';
 import { nodesOfShape } from './node-pools.ts';
 import { takeNodes, topologyOf } from './nodes.ts';
@@ -98,9 +99,6 @@ function wrongFile({ path, text }: ImportFile): { readonly path: string; readonl
   const hasData = text.split('\n').some((line) => !/^(#|---$|$)/.test(line.trim()));
   return hasData ? [] : [{ path, message: 'is empty except for comments and separators' }];
 }
-
-const isDumped = ({ object }: Found): boolean =>
-  isKind(object, 'Node') || Boolean(podSpecOf(object) && (object.metadata.uid ?? object.status?.phase));
 
 /** Replaces the Secret values, and fills the inventory with the objects that the cluster is to get. */
 function takeObjects(
