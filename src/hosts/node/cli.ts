@@ -4,6 +4,7 @@ import { parentPort } from 'node:worker_threads';
 import { answerJob, type JobFile, type JobRequest } from '../../session/jobs/job.ts';
 import type { Command } from './command.ts';
 import type { ServerPlugin } from './plugin.ts';
+import { printError } from './print.ts';
 import { Thread } from './thread.ts';
 
 const commands = import.meta.glob<{ readonly command: Command }>('../../features/*/command/*.command.ts');
@@ -22,7 +23,12 @@ export async function runCommand(name: string, argv: readonly string[]): Promise
   const path = Object.keys(commands).find((file) => file.endsWith(`/${name}.command.ts`));
   if (path === undefined) throw new Error(`${name}: unknown command`);
   const { command } = await commands[path]!();
-  return command(argv, { openThread: (limits) => new Thread(new URL(import.meta.url), limits) });
+  try {
+    return await command(argv, { openThread: (limits) => new Thread(new URL(import.meta.url), limits) });
+  } catch (error) {
+    printError(`kubeglass: ${(error as Error).message}`.split('\n'));
+    return 1;
+  }
 }
 
 parentPort?.on('message', (request: JobRequest) => {

@@ -4,6 +4,7 @@ import { writeKubeconfig } from './kubeconfig-file.ts';
 import { kubeconfigFor } from './kubeconfig.ts';
 import { parseServeOptions, type ServeOptions, UsageError } from './options.ts';
 import type { ServerPlugin } from './plugin.ts';
+import { printError } from './print.ts';
 import { type RunningServer, type ServerSurroundings, startServer } from './server.ts';
 
 function onCrash(error: unknown): void {
@@ -75,7 +76,7 @@ export async function main(
     console.log(greeting(server, options) + (data ? `\n${data.summary}` : ''));
     return server;
   } catch (error) {
-    console.error(`kubeglass: ${(error as Error).message}`);
+    printError(`kubeglass: ${(error as Error).message}`.split('\n'));
     if (error instanceof UsageError) console.error('kubeglass --help lists the options');
     process.exitCode = 1;
     return undefined;

@@ -1,6 +1,7 @@
 import type { ImportResult } from '../../import/logic/types.ts';
 import { runImport } from '../../import/logic/index.ts';
 import type { Command } from '../../../hosts/node/command.ts';
+import { print, printError, printJson } from '../../../hosts/node/print.ts';
 import { MAX_THREADS } from '../../../hosts/node/thread.ts';
 import { JobRunner } from '../../../session/jobs/runner.ts';
 import '../../../session/preload.ts';
@@ -18,7 +19,7 @@ import { jsonOf } from './json.ts';
 import { type Job, parse } from './options.ts';
 import { reportLines } from './report.ts';
 import { isIgnored, matches, withinScope } from './scope.ts';
-import { fail, listOf, printable, showProgress, usageError, wrap } from '../../import/command/text.ts';
+import { fail, listOf, showProgress, usageError, wrap } from '../../import/command/text.ts';
 import { askerOf, type DrillRunner, tryFailures } from './threads.ts';
 
 const USAGE = 'usage: kubeglass drill [options] FILE…  (- reads standard input; --help lists the options)';
@@ -63,15 +64,15 @@ function report(
   const judgment = failOn && judge(results, problems, failOn, baseline);
   const reasons = judgment?.reasons.map((reason) => `- ${reason}`) ?? [];
   const verdict = judgment ? [judgment.summary, ...reasons.flatMap((reason) => wrap(reason))] : [];
-  if (format === 'json') console.log(JSON.stringify(jsonOf(results, result.summary), null, 2));
-  else if (format === 'text') console.log(printable([...reportLines(result.session, results), ...verdict]));
+  if (format === 'json') printJson(jsonOf(results, result.summary));
+  else if (format === 'text') print([...reportLines(result.session, results), ...verdict]);
   else {
     const imported = ['```text', ...importLines(result, options), '```'].join('\n');
     const lead = [...(judgment ? [[`**${judgment.summary}**`, '', ...reasons].join('\n').trim()] : []), imported];
-    console.log(printable(markdownOf(sayInEnglish, result.session, results, lead).trimEnd().split('\n')));
+    print(markdownOf(sayInEnglish, result.session, results, lead).trimEnd().split('\n'));
   }
   if (!judgment || judgment.hasPassed) return 0;
-  if (format !== 'text') console.error(printable(verdict));
+  if (format !== 'text') printError(verdict);
   return 1;
 }
 
@@ -94,7 +95,7 @@ async function drill(argv: readonly string[], runner: DrillRunner): Promise<numb
   const obstacle = obstacleLines(job, result, plan);
   if (obstacle) return fail(obstacle);
   showProgress('');
-  if (job.format === 'text') console.log(printable(importLines(result, options)));
+  if (job.format === 'text') print(importLines(result, options));
   return report(job, result, await run(job, runner, result, plan));
 }
 

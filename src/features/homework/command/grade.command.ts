@@ -2,8 +2,8 @@ import { accessSync, constants, existsSync, writeFileSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 import type { Command, CommandContext } from '../../../hosts/node/command.ts';
+import { print, printError } from '../../../hosts/node/print.ts';
 import {
-  cleanName,
   type Lesson,
   type LessonLanguage,
   problemMessage,
@@ -63,7 +63,7 @@ function withTranslation(lesson: Lesson, path: string) {
   const translation = readTranslation(textOf(path), lesson);
   if (translation.ok) return { ...lesson, translation: translation.value };
   const problem = translation.problems[0]!;
-  console.error(`Test names aren't translated: ${path}:${problem.line}: ${problemMessage(problem)}`);
+  printError([`Test names aren't translated: ${path}:${problem.line}: ${problemMessage(problem)}`]);
   return lesson;
 }
 
@@ -112,7 +112,7 @@ function parse(argv: readonly string[]): Job {
 function showProgress(done: number, total: number): void {
   const text = `Replayed ${done} of ${total}`;
   if (process.stderr.isTTY) process.stderr.write(`\r${done < total ? text : `${' '.repeat(text.length)}\r`}`);
-  else if (done % 10 === 0 || done === total) console.error(text);
+  else if (done % 10 === 0 || done === total) printError([text]);
 }
 
 async function rowsOf({ lessons, inputs, limitMs, language }: Job, context: CommandContext): Promise<Row[]> {
@@ -134,7 +134,7 @@ export const command: Command = async (argv, context) => {
   try {
     job = parse(argv);
   } catch (error) {
-    console.error(`kubeglass: ${cleanName((error as Error).message)}\n${USAGE}`);
+    printError([`kubeglass: ${(error as Error).message}`, USAGE]);
     return 2;
   }
   const { lessons, language, csv, gradebook } = job;
@@ -145,17 +145,16 @@ export const command: Command = async (argv, context) => {
     lessons.length > 1
       ? `Lessons graded: ${rows.length - failed}. Lessons or files not graded: ${failed}.`
       : `${rows.length - failed} graded, ${failed} not graded`;
-  console.log(`${table.join('\n')}\n\n${summary}`);
-  if (rows.some(({ problem }) => problem?.reason === 'timeout'))
-    console.log('To allow more time, use --timeout SECONDS.');
+  print([...table, '', summary]);
+  if (rows.some(({ problem }) => problem?.reason === 'timeout')) print(['To allow more time, use --timeout SECONDS.']);
   try {
     if (csv !== undefined) writeFileSync(csv, gradesCsv(lessons, rows, language, gradebook));
   } catch (error) {
-    console.error(
+    printError([
       `kubeglass: can't write ${csv}; close it if it is open in a spreadsheet (${(error as Error).message})`,
-    );
+    ]);
     return 2;
   }
-  if (csv !== undefined) console.log(`Wrote ${csv}`);
+  if (csv !== undefined) print([`Wrote ${csv}`]);
   return failed > 0 ? 1 : 0;
 };

@@ -1,3 +1,5 @@
+import { printError } from '../../../hosts/node/print.ts';
+
 const COLUMNS = 100;
 
 export const plural = (count: number, noun: string): string => `${count} ${noun}${count === 1 ? '' : 's'}`;
@@ -31,9 +33,9 @@ export function showProgress(progress: string): void {
 }
 
 /** Prints an error, and returns the exit code for invalid input. */
-export function fail(lines: readonly string[]): number {
+export function fail([first, ...rest]: readonly string[]): number {
   showProgress('');
-  console.error(`kubeglass: ${printable(lines)}`);
+  printError([`kubeglass: ${first}`, ...rest]);
   return 2;
 }
 

@@ -2,6 +2,7 @@ import { readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
 import type { Command } from '../../../hosts/node/command.ts';
+import { print as printLines } from '../../../hosts/node/print.ts';
 import type { Images } from '../logic/format/images.ts';
 import { problemMessage, type Parsed } from '../logic/format/problems.ts';
 import { lessonFor } from '../logic/student.ts';
@@ -117,7 +118,7 @@ function parse(argv: readonly string[], print: Log): Options & { readonly files:
 }
 
 /** Runs `kubeglass lesson …`. Returns the exit code: 1 if a file fails, and 2 for an invalid command line. */
-export function runLessonCommand(argv: readonly string[], print: Log = console.log): number {
+export function runLessonCommand(argv: readonly string[], print: Log = (text) => printLines(text.split('\n'))): number {
   let options: ReturnType<typeof parse>;
   try {
     options = parse(argv, print);
