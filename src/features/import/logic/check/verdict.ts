@@ -1,0 +1,51 @@
+// Decides whether a run passed. The page and `kubeglass check` show the same verdict.
+import type { Cluster, Stream } from '../../../../diagnosis/cluster.ts';
+import { failsPods } from '../../../../diagnosis/mistakes.ts';
+import { keyOfName, type Mistake, objectsIn } from '../../../../diagnosis/model.ts';
+import { targetsOf } from '../../../../diagnosis/routes.ts';
+import { nameOf, present } from '../../../../diagnosis/sides.ts';
+import { selectedBy, type Workload, workloadsIn } from '../../../../diagnosis/workloads.ts';
+import { isReady, isTrue } from '../../../../read-cluster/objects.ts';
+import type { Doubt, ImportResult, Verdict } from '../types.ts';
+
+/** Whether a workload is meant to have no pods now. */
+const isIdle = ({ object: { kind, spec } }: Workload): boolean =>
+  kind === 'CronJob' || spec.replicas === 0 || spec.parallelism === 0 || spec.suspend === true;
+
+const hasWorked = ({ object, pods }: Workload): boolean =>
+  isTrue(object, 'Complete') || pods.some((pod) => isReady(pod) || pod.status?.phase === 'Succeeded');
+
+function isStuck(workload: Workload, mistakes: readonly Mistake[]): boolean {
+  if (hasWorked(workload)) return false;
+  // A DaemonSet may be for other nodes, and a CronJob may have started its pod just now.
+  if (!isIdle(workload) && workload.object.status?.desiredNumberScheduled !== 0) return true;
+  return mistakes.filter(failsPods).flatMap(objectsIn).map(keyOfName).includes(keyOfName(nameOf(workload.object)));
+}
+
+/** Whether users request a workload that is meant to have no pods. */
+function isUnanswerable(cluster: Cluster, stream: Stream): boolean {
+  const served = targetsOf(cluster, stream).flatMap(({ service }) => (service ? selectedBy(cluster, service) : []));
+  return served.length > 0 && served.every(isIdle);
+}
+
+function doubtsIn(cluster: Cluster, { summary, mistakes = [], requests, readyPods }: ImportResult): Doubt[] {
+  const workloads = workloadsIn(cluster);
+  const custom = summary.limitations.filter(({ hasPods }) => hasPods).map(({ object }) => object);
+  const stuck = workloads.filter((one) => isStuck(one, mistakes)).map(({ object }) => nameOf(object));
+  const hasRun = readyPods > 0 || workloads.some((one) => isIdle(one) || hasWorked(one));
+  const isSilent = requests?.succeeded === 0 && !cluster.source.streams!.every((one) => isUnanswerable(cluster, one));
+  return present<Doubt>(
+    !hasRun && custom.length + stuck.length === 0 && { reason: 'nothingRan', objects: [] },
+    custom.length > 0 && { reason: 'notSimulated', objects: custom },
+    stuck.length > 0 && { reason: 'notReady', objects: stuck },
+    isSilent && { reason: 'noResponse', objects: summary.app!.entrances.map(({ object }) => object) },
+  );
+}
+
+/** A certain failure outranks a doubt. A suspected mistake alone doesn't keep a run from passing. */
+export function verdictOf(cluster: Cluster, run: ImportResult): Verdict {
+  if (run.mistakes!.some(({ assumes }) => !assumes)) return { result: 'failed', doubts: [] };
+  const doubts = doubtsIn(cluster, run);
+  const assumes = run.mistakes!.find(({ symptom }) => symptom)?.assumes;
+  return { result: doubts.length > 0 ? 'couldNotTell' : 'passed', doubts, assumes };
+}
