@@ -66,7 +66,8 @@ export class Inventory {
   }
 
   limit(code: LimitationCode, object: KubeObject, detail?: string): void {
-    this.limitations.push({ code, object: nameOf(object), ...(detail === undefined ? {} : { detail }) });
+    const hasPods = !builtInKind(object) && object.spec?.template?.spec?.containers !== undefined;
+    this.limitations.push({ code, object: nameOf(object), ...(detail && { detail }), ...(hasPods && { hasPods }) });
   }
 }
 

@@ -8,6 +8,7 @@ import { whyNotReady } from '../../../read-cluster/not-ready.ts';
 import { SECOND_US } from '../../../protocol/time.ts';
 import { filesOf } from './check/file-mistakes.ts';
 import { findingsIn } from './check/findings.ts';
+import { verdictOf } from './check/verdict.ts';
 import type { ImportProblem, ImportResult } from './types.ts';
 import { type HeadlessCluster, isPodReady, type KubeObject, type PodObject, settle } from '../../../session/index.ts';
 import { keyOf, nameOf } from '../../../simulation/cluster/commands/import-objects.ts';
@@ -109,7 +110,8 @@ function withMistakes(result: ImportResult, trial: TrialCluster): Trial {
   const cluster = new Cluster({ ...trial.source(result.summary.app !== undefined), files: filesOf(result.summary) });
   const [mistakes, notes] = [findingsIn(cluster, result.limits), notesIn(cluster)];
   const finishedPods = cluster.own('Pod').filter(({ status }) => status?.phase === 'Succeeded').length;
-  return { result: { ...result, mistakes, notes, finishedPods }, checked: cluster };
+  const summary = { ...result.summary, verdict: verdictOf(cluster, { ...result, mistakes }) };
+  return { result: { ...result, summary, mistakes, notes, finishedPods }, checked: cluster };
 }
 
 const activePods = (cluster: HeadlessCluster): KubeObject[] =>

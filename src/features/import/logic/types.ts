@@ -1,4 +1,4 @@
-import type { Fix, Mistake, Side } from '../../../diagnosis/model.ts';
+import type { Assumption, Fix, Mistake, Side } from '../../../diagnosis/model.ts';
 import type { FieldPath } from '../../../diagnosis/spec/references.ts';
 import type { ImportProblem, ObjectName } from '../../../protocol/commands/import.ts';
 import type { ImageProblem } from '../../../diagnosis/signs/images.ts';
@@ -111,6 +111,8 @@ export interface Limitation {
   readonly code: LimitationCode;
   readonly object: ObjectName;
   readonly detail?: string;
+  /** Set for a custom resource with a pod template, such as an Argo Rollout. */
+  readonly hasPods?: true;
 }
 
 /**
@@ -217,7 +219,22 @@ export interface UserFilesSummary {
   readonly ignored: readonly { readonly object: ObjectName; readonly field: string }[];
 }
 
+/** Why a run can't show that the files work. For `noResponse`, the objects are those that users sent requests to. */
+export interface Doubt {
+  readonly reason: 'nothingRan' | 'notSimulated' | 'notReady' | 'noResponse';
+  readonly objects: readonly ObjectName[];
+}
+
+export interface Verdict {
+  readonly result: 'passed' | 'failed' | 'couldNotTell';
+  readonly doubts: readonly Doubt[];
+  /** What the first suspected mistake that made something fail depends on. */
+  readonly assumes?: Assumption | undefined;
+}
+
 export interface ImportSummary {
+  /** Set once a trial has looked for mistakes. */
+  readonly verdict?: Verdict;
   /** Set if the files run as written. */
   readonly written?: UserFilesSummary;
   /** Set if the files run as an app. */

@@ -32,7 +32,10 @@ function doubtsIn(cluster: Cluster, { summary, mistakes = [], requests, readyPod
   const workloads = workloadsIn(cluster);
   const custom = summary.limitations.filter(({ hasPods }) => hasPods).map(({ object }) => object);
   const stuck = workloads.filter((one) => isStuck(one, mistakes)).map(({ object }) => nameOf(object));
-  const hasRun = readyPods > 0 || workloads.some((one) => isIdle(one) || hasWorked(one));
+  // A Job's `ttlSecondsAfterFinished` may have deleted it, so the files say whether there was one.
+  const jobs = summary.found.find(({ kind }) => kind === 'Job')?.count ?? 0;
+  const hasJob = jobs > summary.limitations.filter(({ object }) => object.kind === 'Job').length;
+  const hasRun = readyPods > 0 || hasJob || workloads.some((one) => isIdle(one) || hasWorked(one));
   const isSilent = requests?.succeeded === 0 && !cluster.source.streams!.every((one) => isUnanswerable(cluster, one));
   return present<Doubt>(
     !hasRun && custom.length + stuck.length === 0 && { reason: 'nothingRan', objects: [] },
