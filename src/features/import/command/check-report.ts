@@ -1,17 +1,14 @@
-// What `kubeglass check` prints. docs/CHECK-REFERENCE.md describes the JSON.
+// The findings and notes that `kubeglass check` prints. docs/CHECK-REFERENCE.md describes their JSON.
 import { english } from '../../../diagnosis/english/index.ts';
 import type { CauseId, Fix, Mistake, Side } from '../../../diagnosis/model.ts';
-import { listText, present } from '../../../diagnosis/sides.ts';
-import { labelOf, LINE_MARKER, noteText, shortLabel, wordsOf } from '../../../diagnosis/words.ts';
+import { present } from '../../../diagnosis/sides.ts';
+import { labelOf, LINE_MARKER, noteText, wordsOf } from '../../../diagnosis/words.ts';
 import { sayerOf } from '../../../protocol/text/say.ts';
-import { replacementTexts } from '../logic/app/review.ts';
-import { isNote } from '../logic/check/file-mistakes.ts';
 import { locationOf } from '../logic/check/places.ts';
 import { type FixResult, resultText } from '../logic/check/test-fix.ts';
-import type { ImportOptions, ImportResult, ObjectName } from '../logic/types.ts';
+import type { ObjectName } from '../logic/types.ts';
 import type { OutlineEntry } from '../logic/user-files/outline.ts';
-import { importLines } from './import-text.ts';
-import { listOf, plain, plural, wrap } from './text.ts';
+import { plain } from './text.ts';
 
 const say = sayerOf(english);
 
@@ -38,13 +35,6 @@ export interface Finding extends Place {
     readonly outcome: FixResult['outcome'];
     readonly result: string;
   })[];
-}
-
-export interface Report {
-  readonly findings: readonly Finding[];
-  readonly notes: readonly Note[];
-  readonly result: ImportResult;
-  readonly options: ImportOptions;
 }
 
 const placeText = ({ file, line }: Place): string => [file ?? 'cluster', ...(line ? [line] : [])].join(':');
@@ -115,17 +105,6 @@ export const findingLines = (finding: Finding): string[] => [
   }),
 ];
 
-const countOf = (findings: readonly Finding[], wanted: Finding['severity']): number =>
-  findings.filter(({ severity }) => severity === wanted).length;
-const standInsOf = ({ summary: { app, images } }: ImportResult): readonly string[] =>
-  app?.standIns.map(({ image }) => image) ?? images;
-
-/** The kustomizations beside the one that was built. */
-const skippedOf = (
-  { summary: { kustomizations } }: ImportResult,
-  { kustomization = kustomizations[0] }: ImportOptions,
-): string[] => kustomizations.filter((one) => one !== kustomization);
-
 /** Something that the run can't vouch for, although nothing suggests that it's wrong. */
 export interface Note extends Place {
   readonly rule: Mistake['rule'];
@@ -137,71 +116,3 @@ export function noteOf(note: Mistake, outline: readonly OutlineEntry[]): Note {
   const place = file ? ` (${placeText({ file, line })})` : '';
   return { file, line, rule: note.rule, message: plain(noteText(note, say).replace(LINE_MARKER, place)) };
 }
-
-/** A longer list of names or notes is shown only with `--verbose`. */
-const MAX_UNFOLDED = 3;
-
-function notTestedLines(result: ImportResult, notes: readonly Note[], isVerbose: boolean): string[] {
-  const { summary, review: { untested = [] } = {} } = result;
-  const standIns = standInsOf(result);
-  const isFolded = ({ length }: readonly unknown[]): boolean => length > MAX_UNFOLDED && !isVerbose;
-  const named = (names: readonly string[], noun: string): string =>
-    isFolded(names) ? plural(names.length, noun) : names.join(', ');
-  const items = present(
-    standIns.length > 0 &&
-      `What really runs in ${named(standIns, 'image')}. ${standIns.length > 1 ? 'Stand-ins' : 'A stand-in'} ran instead.`,
-    ...replacementTexts(summary.app, say).map(plain),
-    untested.length > 0 && `Requests to ${named(untested, 'workload')}.`,
-    ...(isFolded(notes)
-      ? [`${notes.length} addresses, ports, scripts or schedules.`]
-      : notes.map(({ message }) => message)),
-  );
-  const hint = [standIns, untested, notes].some(isFolded) ? ' (for details, use --verbose)' : '';
-  return items.length > 0 ? [`Not tested${hint}:`, ...items.flatMap((item) => wrap(item, 2))] : [];
-}
-
-/** What ran and what didn't, and then the verdict. */
-export function summaryLines(
-  { findings, notes, result, options }: Report,
-  { strict = false, verbose = false }: { readonly strict?: boolean; readonly verbose?: boolean },
-): string[] {
-  const { summary, requests } = result;
-  const [failures, suspected] = [countOf(findings, 'failure'), countOf(findings, 'suspected')];
-  const targets = summary.app?.entrances.map(({ object }) => shortLabel(object)) ?? [];
-  const skipped = skippedOf(result, options);
-  const sentences = present(
-    ...summary.problems.filter(isNote).map(({ message }) => message),
-    !summary.written && 'The input is a dump, so it ran as a copy of a cluster, which repairs what it can.',
-    requests
-      ? `${requests.succeeded} of ${requests.succeeded + requests.failed} requests from simulated users succeeded (${listText(targets)}).`
-      : 'No users sent requests.',
-  );
-  const verdict = present(
-    skipped.length > 0 && `Not checked: ${listOf(skipped)}.`,
-    findings.length === 0
-      ? 'No mistakes found.'
-      : `${plural(failures, 'certain failure')} and ${plural(suspected, 'suspected mistake')}.`,
-    failures === 0 && suspected > 0 && !strict && 'To fail on suspected mistakes too, use --strict.',
-  );
-  return [
-    ...(findings.length > 0 ? [''] : []),
-    ...importLines({ ...result, summary: { ...summary, problems: [] } }, options),
-    ...sentences.flatMap((one) => wrap(one)),
-    ...notTestedLines(result, notes, verbose),
-    ...verdict.flatMap((one) => wrap(one)),
-  ];
-}
-
-export const jsonOf = ({ findings, notes, result, options }: Report): object => ({
-  version: 1,
-  failures: countOf(findings, 'failure'),
-  suspected: countOf(findings, 'suspected'),
-  findings,
-  notes,
-  pods: { ready: result.readyPods, notReady: result.notReady.length, finished: result.finishedPods },
-  requests: result.requests ?? null,
-  skipped: skippedOf(result, options),
-  standIns: standInsOf(result),
-  added: result.summary.added,
-  limitations: result.summary.limitations,
-});

@@ -142,7 +142,7 @@ export function refusalLines(refusal: ImportRefusal, command: string): string[] 
 
 /** The error for a `--kustomization` that the files don't have. */
 export const kustomizationError = (
-  { kustomizations }: ImportResult['summary'],
+  { kustomizations }: Pick<ImportResult['summary'], 'kustomizations'>,
   { kustomization }: ImportOptions,
 ): string | false =>
   kustomization !== undefined &&

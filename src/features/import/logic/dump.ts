@@ -1,12 +1,13 @@
 import { isReady } from '../../../read-cluster/objects.ts';
-import { controllerOf } from '../../../simulation/apimachinery/meta.ts';
+import { hasFinished } from '../../../read-cluster/pods.ts';
 import { isKind } from '../../../simulation/cluster/commands/import-objects.ts';
 import type { Found } from './read.ts';
 
 /**
- * Whether an object records a cluster's state, which manifests can't have: a Node, or a pod that a controller made or
- * that wasn't Ready. A `uid` or a `status` alone only shows that a manifest was exported, and kubectl applies those.
+ * Whether an object records state that only a copy of its cluster can keep: a Node, a system pod, or a pod that wasn't
+ * Ready. A `uid` or a `status` alone only shows that a manifest was exported, and kubectl applies those too.
  */
-export const isDumped = ({ object }: Found): boolean =>
-  isKind(object, 'Node') ||
-  (isKind(object, 'Pod') && Boolean(object.status?.phase) && (Boolean(controllerOf(object)) || !isReady(object)));
+export function isDumped({ object }: Found): boolean {
+  if (!isKind(object, 'Pod') || !object.status?.phase) return isKind(object, 'Node');
+  return object.metadata.namespace === 'kube-system' || !(isReady(object) || hasFinished(object));
+}

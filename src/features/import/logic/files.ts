@@ -19,6 +19,8 @@ export interface Manifests {
   readonly kustomizations: readonly string[];
   readonly otherFiles: NonNullable<ImportSummary['otherFiles']>;
   readonly hasChart: boolean;
+  /** The given files that those texts came from. */
+  readonly used: readonly ImportFile[];
 }
 
 /** Resolves `.` and `..`. The top folder is `.`. */
@@ -48,14 +50,16 @@ export function manifestsIn(
   const kustomizations = definitions
     .filter(({ path, text }) => !included.has(folderOf(path)) && !/^kind: *Component\b/m.test(text))
     .map(({ path }) => folderOf(path));
+  const isManifest = ({ path, text, isInFolder }: ImportFile): boolean =>
+    /\.(ya?ml|json|txt)(\.gz)?$|^[^.]+$/i.test(baseName(path)) || (isInFolder === false && mentionsObjects(text));
   // If nothing has objects, the error for each file says what it is instead.
   const hasObjects = given.some(({ text }) => mentionsObjects(text));
   const loose = files.filter(
-    ({ path, text, isInFolder }) =>
-      (!isInFolder || !hasObjects || mentionsObjects(text)) &&
-      (given.length === 1 || /\.(ya?ml|json|txt)(\.gz)?$|^[^.]+$/i.test(baseName(path)) || isRendered(path)) &&
-      !included.has(normalize(path)) &&
-      !folders.some((folder) => isBelow(path, folder)),
+    (file) =>
+      (!file.isInFolder || !hasObjects || mentionsObjects(file.text)) &&
+      (given.length === 1 || isManifest(file) || isRendered(file.path)) &&
+      !included.has(normalize(file.path)) &&
+      !folders.some((folder) => isBelow(file.path, folder)),
   );
   const folder = kustomizations.find((one) => one === options.kustomization) ?? kustomizations[0];
   const isWanted = ({ isChosen = false }: ImportFile): boolean =>
@@ -68,12 +72,14 @@ export function manifestsIn(
   const otherFiles = loose
     .filter(({ text }) => folder !== undefined && /\bkind"?:/.test(text))
     .map((file) => ({ path: file.path, isImported: isWanted(file) }));
-  const built = folder === undefined ? [] : build(files, folder, problems);
+  const used = [...loose, ...given.filter((file) => !files.includes(file))].filter(isWanted);
+  const built = folder === undefined ? [] : build(files, folder, problems, (file) => used.push(file));
   return {
     files: [...loose.filter(isWanted), ...built, ...rendered],
     kustomizations,
     otherFiles,
     hasChart: charts.length > 0,
+    used,
   };
 }
 
@@ -94,11 +100,21 @@ function includedPaths({ path, text }: ImportFile): string[] {
   return [resources, bases, components].flat().map((entry) => normalize(`${folderOf(path)}/${String(entry)}`));
 }
 
-function build(files: readonly ImportFile[], folder: string, problems: ImportProblem[]): ImportFile[] {
-  const texts = new Map(files.map(({ path, text }) => [normalize(path), text]));
+function build(
+  files: readonly ImportFile[],
+  folder: string,
+  problems: ImportProblem[],
+  onRead: (file: ImportFile) => void,
+): ImportFile[] {
+  const byPath = new Map(files.map((file) => [normalize(file.path), file]));
+  const readFile = (name: string): string | undefined => {
+    const file = byPath.get(normalize(name));
+    if (file) onRead(file);
+    return file?.text;
+  };
   const path = normalize(`${folder}/kustomization.yaml`);
   try {
-    const context = { readFile: (name: string) => texts.get(normalize(name)), absolutePath: normalize };
+    const context = { readFile, absolutePath: normalize };
     const onIgnored = (file: string, field: string): void => {
       const message = `Kubeglass ignored \`${field}\`. To include it, import the output of \`kubectl kustomize\`.`;
       problems.push({ path: normalize(file), message });

@@ -1,5 +1,6 @@
 // Finds the YAML in a text that was copied from a chat, a tutorial or a terminal. Every line keeps its number.
 import { hints } from '../../../diagnosis/english/file-rules.ts';
+import { splitDocuments } from '../../../yaml/index.ts';
 import type { ImportFile, PasteCode, Rejection } from './types.ts';
 
 /** `wrapping` is the outermost one, which starts on `line`. */
@@ -20,8 +21,10 @@ const OBJECT_FIELD = /^[ \t>]*(- +|[[{ ]+)?"?(apiVersion|kind)"?:/m;
 const YAML_PARENT = /^[ \t>]*(- +)?"?(apiVersion|kind|metadata|data|stringData|spec|items)"?:|: +[|>][+-]?$/;
 /** What a word processor or a chat makes of `---`. */
 const DASHES = /^(?:--|-*[\u2010-\u2015\u2212][-\u2010-\u2015\u2212]*)(?=[ \t]*(?: #.*)?$)/gm;
-const ARRAY = /^(?:[ \t]*(?:#.*|---)?\r?\n)*(?:\[\s*\{|- +(?:apiVersion|kind):)/;
-const ARRAY_NOTE = 'kubectl needs them under items, beside apiVersion: v1 and kind: List.';
+/** A document that starts with a list of maps. */
+const ARRAY = /^(?:[ \t]*(?:#.*)?\n)*\s*(?:\[\s*\{|-\s+[{"\w])/;
+const ARRAY_MESSAGE =
+  'kubectl refuses an array of objects. Put them under `items`, beside `apiVersion: v1` and `kind: List`.';
 const CR_NOTE = 'kubectl reads only the first document of such a file, so save it with LF line ends.';
 
 const marginOf = (line: string): string => /^[ \t>]*/.exec(line)![0];
@@ -87,8 +90,8 @@ export function readAsMeant({ path, text: written }: ImportFile, problems: Rejec
   const report = (code: PasteCode, at: number, detail = ''): void =>
     void problems.push({ path, line: at, message: hints[code].replace('{{detail}}', detail), hint: { code, detail } });
   if (wrapping) report(wrapping, line);
-  if (ARRAY.test(text) && OBJECT_FIELD.test(text))
-    problems.push({ path, message: `Kubeglass used the array in ${path} as a list of objects. ${ARRAY_NOTE}` });
+  for (const { text: own, firstLine } of splitDocuments(text))
+    if (ARRAY.test(own) && OBJECT_FIELD.test(own)) problems.push({ path, line: firstLine, message: ARRAY_MESSAGE });
   const [dash] = text.matchAll(DASHES);
   if (dash) report('dash', text.slice(0, dash.index).split('\n').length, dash[0]);
   if (/\S\r+---\r+[^\r\n]/.test(written))

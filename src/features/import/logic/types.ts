@@ -31,8 +31,18 @@ export interface ImportFile {
   readonly isInFolder?: boolean;
 }
 
-/** Whether a text seems meant to contain Kubernetes objects, even if it's invalid. */
-export const mentionsObjects = (text: string): boolean => /\b(apiVersion|kind)["']?\s*:/.test(text);
+/** The fields that show a manifest even if their case is wrong, or if its first lines are missing. */
+const SIGNS_OF_OBJECTS = [
+  [/\b(apiVersion|kind)["']?\s*:/],
+  [/\bapiversion\b/i, /\bkind\b/i, /\bmetadata\b/i],
+  [/^metadata:/m, /^(spec|data|stringData):/m],
+];
+
+/** Whether a text seems meant to contain Kubernetes objects, even if it's invalid or was read in the wrong encoding. */
+export function mentionsObjects(text: string): boolean {
+  const letters = text.replaceAll('\0', '');
+  return SIGNS_OF_OBJECTS.some((signs) => signs.every((sign) => sign.test(letters)));
+}
 
 /** Whether a path is that of a chart's or a kustomization's output. */
 export const isRendered = (path: string): boolean => path.endsWith(' (output)');

@@ -95,8 +95,10 @@ test('unreadable input exits with 2, even beside readable input', async () => {
   });
 });
 
+const node = core('Node', 'node-a', 'status: {allocatable: {cpu: 4, memory: 8Gi, pods: 110}}');
+
 test('a dump is checked as a copy of its cluster', async () => {
-  const dump = caseOf('selector requests').replace('name: web', '$&\n  uid: a');
+  const dump = joined(caseOf('selector requests'), node);
   expect(await check(write('dump.yaml', dump))).toMatchObject({
     code: 1,
     out: expect.stringMatching(/matches no pod[^]*is a dump/),
@@ -141,7 +143,7 @@ test("a server's last log lines have its shutdown once, and the finding names th
 });
 
 test.each([
-  ['a dump', deployment('resources: {requests: {cpu: 64}}').replace('name: web', '$&\n  uid: a'), [], 'resources'],
+  ['a dump', joined(deployment('resources: {requests: {cpu: 64}}'), node), [], 'resources'],
   ['a large cluster', deployment('command: ["false"]', '', 'busybox'), ['--nodes', '61'], 'crashLoop'],
 ])('%s gets causes too, although no observer sends its pods', async (_, text, flags, cause) => {
   const { out } = await check(write('large.yaml', text), '--json', ...flags);

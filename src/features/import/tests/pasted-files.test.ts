@@ -95,11 +95,14 @@ test('CR line ends give the same result as LF, and a note about kubectl', async 
   expect((await run(text, '--no-fixes')).out).toMatch(/CR characters[^]*first\s+document/);
 });
 
-test('the objects of a JSON array have their file and line', async () => {
+test('a JSON array is refused as by kubectl, and its objects have their file and line', async () => {
   const text = JSON.stringify([readYaml(web), readYaml(wrongPort)], null, 2);
   expect(await check(text)).toMatchObject({
-    code: 1,
-    findings: [{ file: 'app.yaml', line: lineOf(text, '8080'), fixes: [{ description: 'Change 8080 to 80' }] }],
+    code: 2,
+    findings: [
+      { rule: 'unreadable', line: 1, message: saying('kubectl refuses an array') },
+      { file: 'app.yaml', line: lineOf(text, '8080'), fixes: [{ description: 'Change 8080 to 80' }] },
+    ],
   });
 });
 

@@ -4,9 +4,12 @@ import { failsPods } from '../../../../diagnosis/mistakes.ts';
 import { keyOfName, type Mistake, objectsIn } from '../../../../diagnosis/model.ts';
 import { targetsOf } from '../../../../diagnosis/routes.ts';
 import { nameOf, present } from '../../../../diagnosis/sides.ts';
+import { type Say, shortLabel } from '../../../../diagnosis/words.ts';
 import { selectedBy, type Workload, workloadsIn } from '../../../../diagnosis/workloads.ts';
 import { isReady, isTrue } from '../../../../read-cluster/objects.ts';
 import type { Doubt, ImportResult, Verdict } from '../types.ts';
+
+const MAX_NAMES = 4;
 
 /** Whether a workload is meant to have no pods now. */
 const isIdle = ({ object: { kind, spec } }: Workload): boolean =>
@@ -19,7 +22,11 @@ function isStuck(workload: Workload, mistakes: readonly Mistake[]): boolean {
   if (hasWorked(workload)) return false;
   // A DaemonSet may be for other nodes, and a CronJob may have started its pod just now.
   if (!isIdle(workload) && workload.object.status?.desiredNumberScheduled !== 0) return true;
-  return mistakes.filter(failsPods).flatMap(objectsIn).map(keyOfName).includes(keyOfName(nameOf(workload.object)));
+  return mistakes
+    .filter(failsPods)
+    .flatMap(objectsIn)
+    .map(keyOfName)
+    .includes(keyOfName(nameOf(workload.object)));
 }
 
 /** Whether users request a workload that is meant to have no pods. */
@@ -51,4 +58,22 @@ export function verdictOf(cluster: Cluster, run: ImportResult): Verdict {
   const doubts = doubtsIn(cluster, run);
   const assumes = run.mistakes!.find(({ symptom }) => symptom)?.assumes;
   return { result: doubts.length > 0 ? 'couldNotTell' : 'passed', doubts, assumes };
+}
+
+/**
+ * Says why a run couldn't tell, in one sentence for each doubt, and then what the user can do. `say` reads the texts
+ * under `result`. `nodeOptions` names the options that choose the nodes.
+ */
+export function doubtWords({ doubts, assumes }: Verdict, say: Say, nodeOptions: string): [string[], string[]] {
+  const reasons = doubts.map(({ reason, objects }) => {
+    const names = [...new Set(objects.map(shortLabel))];
+    const listed = names.slice(0, MAX_NAMES).join(', ') + (names.length > MAX_NAMES ? ', …' : '');
+    return say(`reason.${reason}`, { names: listed });
+  });
+  const advice = doubts.map(({ reason }) =>
+    reason === 'nothingRan' || reason === 'notSimulated'
+      ? say(`advice.${reason}`)
+      : say('advice.fix', { context: assumes?.replace('completeCall', 'complete'), nodeOptions }),
+  );
+  return [reasons, [...new Set(advice)]];
 }
