@@ -14,17 +14,21 @@ import { cancelRun, runFiles, runState } from '../editor/run.ts';
 import { RunOptions } from '../editor/RunOptions.tsx';
 import { shorten } from '../Finding.tsx';
 import { yamlPanel } from '../open.ts';
+import { isProblem } from './finding.ts';
 import { Fixes, LastFix } from './Fixes.tsx';
 import { Inventions } from './Inventions.tsx';
 import type { PlacedFinding, VerdictState } from './useVerdict.ts';
 import './verdict.css';
 
+const RESULT_TONES = { passed: 'ok', failed: 'bad', couldNotTell: 'wait' } as const;
+
 /** What became of the user's files, the worst first, and what this run didn't test. */
 export function YamlVerdict({ verdict }: { readonly verdict: VerdictState }) {
   const { t } = useTexts('ownYaml');
-  const { findings, unlisted, notTested, files, run, facts, isStarting, isEdited } = verdict;
-  const { tone, title } = findings[0]!;
-  const problems = findings.filter((one) => one.tone === 'bad' || one.tone === 'wait').length + unlisted;
+  const { findings, result, unlisted, notTested, files, run, facts, isStarting, isEdited } = verdict;
+  const { title, tone: firstTone } = findings[0]!;
+  const tone = result === 'couldNotTell' ? 'wait' : firstTone;
+  const problems = findings.filter(isProblem).length + unlisted;
   const root = useRef<HTMLElement>(null);
   const body = useRef<HTMLDivElement>(null);
   const hasSelection = useStore(store().selection, ({ selected }) => selected !== null);
@@ -40,7 +44,10 @@ export function YamlVerdict({ verdict }: { readonly verdict: VerdictState }) {
         <h2 className="guide__title" aria-live="polite">
           {shorten(title)}
         </h2>
-        {problems > 1 && <small>{t('problems', { problems })}</small>}
+        <small>
+          {result && <b className={`tag tone--${RESULT_TONES[result]}`}>{t(`result.${result}`)}</b>}
+          {problems > 1 && <span>{t('problems', { problems })}</span>}
+        </small>
         <IconButton label={t(isInFront ? 'showText' : 'showVerdict')} className="yaml-verdict__turn" onClick={turn}>
           <Icon name={isInFront ? 'chevronDown' : 'chevronUp'} />
         </IconButton>

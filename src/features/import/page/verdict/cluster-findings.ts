@@ -8,16 +8,18 @@ import { store } from '../../../../app/state/index.ts';
 import { SYSTEM_NAMESPACE } from '../../../../diagnosis/cluster.ts';
 import { objectsIn } from '../../../../diagnosis/model.ts';
 import { selectedBy, WORKLOAD_KINDS } from '../../../../diagnosis/workloads.ts';
+import type { Say } from '../../../../diagnosis/words.ts';
 import { isOneOf } from '../../../../protocol/collections.ts';
 import type { ObjectRecord } from '../../../../protocol/index.ts';
 import { isReady, isTerminating, keyOf, objectsOf } from '../../../../read-cluster/objects.ts';
 import { controllerOf, lineageOf } from '../../../../read-cluster/owners.ts';
 import { nodeNameOf } from '../../../../read-cluster/pods.ts';
+import { doubtWords } from '../../logic/check/verdict.ts';
 import { isSameObject } from '../../logic/user-files/outline.ts';
 import type { Run } from '../editor/last-run.ts';
 import { entryOf } from '../editor/link.ts';
 import { appliedFindings, terminalFindings } from './applied.ts';
-import { bySeverity, type Evidence, type Finding } from './finding.ts';
+import { bySeverity, type Evidence, type Finding, isProblem } from './finding.ts';
 import { cronJobFindings, jobFindings } from './job-findings.ts';
 import { mistakeFinding } from './mistake-findings.ts';
 import { placesOf, problemFinding, withDoubts, withWholeNames } from './problem-findings.ts';
@@ -88,6 +90,14 @@ function unreplacedFindings({ run, language }: Evidence): Finding[] {
   });
 }
 
+/** Why the run couldn't tell. It's the headline unless another finding already shows a problem. */
+function doubtFinding({ verdict }: Evidence, others: readonly Finding[], t: Texts): Finding | false {
+  if (verdict?.result !== 'couldNotTell') return false;
+  const say: Say = (key, values) => t(`result.${key}` as 'result.passed', { ...values });
+  const [[title, ...reasons], advice] = doubtWords(verdict, say, `**${t('options')}**`);
+  return { tone: others.some(isProblem) ? 'done' : 'wait', title: title!, text: [...reasons, ...advice].join(' ') };
+}
+
 /** How the pods that aren't a Job's are doing, and their users. */
 function overallFinding(
   { run, facts: { users }, diagnosis, cluster }: Evidence,
@@ -100,7 +110,7 @@ function overallFinding(
   );
   const pods = all.filter(({ object }) => object.status?.phase !== 'Succeeded');
   const counts = { count: pods.length, ready: pods.filter(isReady).length };
-  const hasProblem = others.some(({ tone }) => tone === 'bad' || tone === 'wait');
+  const hasProblem = others.some(isProblem);
   // Just after a run has opened, the facts can still be those of the previous cluster.
   const isFailing = cluster.source.streams!.some(({ fails }) => fails);
   const text = users === 'none' ? undefined : t(isFailing ? 'overall.failing' : 'overall.served');
@@ -158,7 +168,7 @@ export function findingsOf(evidence: Evidence): Finding[] {
   if (namespace !== '') found.push({ tone: 'wait', title: t('filtered', { namespace }) });
   const isUnderWay = facts.actions.some(({ atUs, result, wait }) => atUs >= run.startUs && !result && !wait?.obstacle);
   const applied = appliedFindings(run, facts.nowUs, isUnderWay || !found.some(({ tone }) => tone === 'bad'), t);
-  const all = [...applied, ...found];
+  const all = [...applied, ...compact(doubtFinding(evidence, found, t)), ...found];
   const overall = compact(overallFinding(evidence, all, t));
   return [
     ...terminalFindings(t),

@@ -4,7 +4,7 @@ import type { StatusFacts } from '../../../../app/guide/status/facts.ts';
 import type { Language } from '../../../../app/i18n/index.ts';
 import type { Cluster } from '../../../../diagnosis/cluster.ts';
 import type { Mistake, Side } from '../../../../diagnosis/model.ts';
-import type { AppReview } from '../../logic/types.ts';
+import type { AppReview, Verdict } from '../../logic/types.ts';
 import type { Run } from '../editor/last-run.ts';
 
 /** What the verdict is based on. */
@@ -15,6 +15,8 @@ export interface Evidence {
   readonly diagnosis: Diagnosis | undefined;
   readonly cluster: Cluster;
   readonly review: AppReview;
+  /** The run's own verdict, until the user changes the cluster. */
+  readonly verdict: Verdict | undefined;
   readonly language: Language;
 }
 
@@ -40,3 +42,5 @@ export interface Finding {
 const TONES: readonly Finding['tone'][] = ['bad', 'wait', 'ok', 'done'];
 
 export const bySeverity = (a: Finding, b: Finding): number => TONES.indexOf(a.tone) - TONES.indexOf(b.tone);
+
+export const isProblem = ({ tone }: Finding): boolean => tone === 'bad' || tone === 'wait';

@@ -30,7 +30,7 @@ export function notTestedIn(evidence: Evidence): string[] {
   const { run, review, language } = evidence;
   const { summary, files } = run;
   const [t, tImport] = [translate('ownYaml', language), translate('importing', language)];
-  const { app, written, limitations, secretsReplaced, found, otherFiles = [] } = summary;
+  const { app, written, limitations, secretsReplaced, found, kustomizations, otherFiles = [] } = summary;
   const pods = objectsOf(store().world, 'pods').filter(runsStandIn);
   const images = [
     ...new Set(
@@ -42,7 +42,7 @@ export function notTestedIn(evidence: Evidence): string[] {
     ),
   ];
   const about = (
-    key: 'standIns' | 'simulated' | 'workloads' | 'paths' | 'leftOut' | 'certificates',
+    key: 'standIns' | 'simulated' | 'workloads' | 'paths' | 'overlays' | 'leftOut' | 'certificates',
     names: readonly string[],
   ): string | false => names.length > 0 && t(`notTested.${key}`, { names: listOfNames(names.map(code), tImport) });
   const isBalanced = objectsOf(store().world, 'services').some(
@@ -59,6 +59,10 @@ export function notTestedIn(evidence: Evidence): string[] {
   const has = (kinds: RegExp): boolean => found.some(({ kind }) => kinds.test(kind));
   return compact(
     !written && t('notTested.dump'),
+    about(
+      'overlays',
+      kustomizations.filter((one) => one !== (run.choices.kustomization ?? kustomizations[0])),
+    ),
     ...ownNotes(evidence),
     about('standIns', images.length > 0 ? images : (app?.standIns ?? []).map(({ image }) => image)),
     app ? about('workloads', review.untested.map(shortName)) : t('notTested.requests'),

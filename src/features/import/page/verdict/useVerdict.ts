@@ -14,7 +14,7 @@ import { LINE_MARKER } from '../../../../diagnosis/words.ts';
 import { reviewApp } from '../../logic/app/review.ts';
 import { rejectionsIn } from '../../logic/check/file-mistakes.ts';
 import type { Location } from '../../logic/check/places.ts';
-import type { ImportFile, Rejection } from '../../logic/types.ts';
+import type { ImportFile, Rejection, Verdict } from '../../logic/types.ts';
 import type { LineMark } from '../editor/FileEditor.tsx';
 import { ownFiles } from '../editor/files.ts';
 import { changedLines, fixState, haveSameText, testFixes, undoableIn } from '../editor/fixes.ts';
@@ -22,6 +22,7 @@ import type { Run } from '../editor/last-run.ts';
 import { link, locate, showLine } from '../editor/link.ts';
 import { openRun, runState, type RunState } from '../editor/run.ts';
 import { refusalText } from '../Refusal.tsx';
+import type { Failure } from '../useTrial.ts';
 import { findingsOf } from './cluster-findings.ts';
 import type { Finding } from './finding.ts';
 import { mistakeFinding, tagsOf } from './mistake-findings.ts';
@@ -32,6 +33,10 @@ const MAX_FINDINGS = 30;
 const MAX_PARSED_PER_KEY = 20_000;
 const TYPING_MS = 300;
 
+/** A crash or a size limit is Kubeglass's own, so it's no failure of the files. */
+const resultWithoutRun = ({ code }: Failure): Verdict['result'] =>
+  code === 'crashed' || code === 'too-large' ? 'couldNotTell' : 'failed';
+
 export interface PlacedFinding extends Finding {
   /** One for each place, if that's in the files. */
   readonly lines: readonly (Location | undefined)[];
@@ -40,6 +45,8 @@ export interface PlacedFinding extends Finding {
 export interface VerdictState {
   /** There is always one, and the first is the headline. */
   readonly findings: readonly PlacedFinding[];
+  /** What `kubeglass check` would say. Unset once the user has changed the cluster. */
+  readonly result: Verdict['result'] | undefined;
   /** How many more there are. */
   readonly unlisted: number;
   readonly notTested: readonly string[];
@@ -148,6 +155,7 @@ export function useVerdict(): VerdictState {
   const found = useDiagnosis(facts, language, run !== undefined);
   const files = useSettledFiles();
   const applied = useStore(lastApply);
+  const judged = run && facts.actions.every(({ atUs }) => atUs < run.startUs) ? run.summary.verdict : undefined;
   const { all, notTested = [] } = useMemo((): { all: Finding[]; notTested?: string[] } => {
     void applied;
     const t = translate('ownYaml', language);
@@ -157,13 +165,14 @@ export function useVerdict(): VerdictState {
     const diagnosis = needsDiagnosis(store(), facts) ? found : { problems: [] };
     const cluster = clusterAt(store(), facts.nowUs);
     const review = run.summary.written ? reviewApp(cluster) : { untested: [], lacksCalls: false };
-    const evidence = { run, facts, diagnosis, cluster, review, language };
+    const evidence = { run, facts, diagnosis, cluster, review, verdict: judged, language };
     return { all: findingsOf(evidence), notTested: run.isForDrill ? [] : notTestedIn(evidence) };
-  }, [attempt, isLoading, own, run, facts, found, language, applied]);
+  }, [attempt, isLoading, own, run, judged, facts, found, language, applied]);
   const ran = (attempt ?? own)?.files;
   const isStarting = attempt ? !attempt.failure : isLoading;
   const isEdited = ran !== undefined && !haveSameText(ran, files);
-  const verdict = { ...placeAll(all, files, ran ?? []), notTested, files, run, facts, isStarting, isEdited };
+  const result = attempt?.failure ? resultWithoutRun(attempt.failure) : judged?.result;
+  const verdict = { ...placeAll(all, files, ran ?? []), result, notTested, files, run, facts, isStarting, isEdited };
   useFirstMistake(verdict);
   useValueTags(all[0]!);
   const fixed = useFixes(isEdited ? undefined : run, all, files);

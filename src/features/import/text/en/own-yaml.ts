@@ -1,3 +1,5 @@
+import { resultTexts } from '../../logic/check/english.ts';
+
 /** The editor for the user's own manifests, and the verdict on them. `object` is a kind and a name. */
 export const ownYaml = {
   label: 'Your YAML',
@@ -63,6 +65,7 @@ export const ownYaml = {
     lost: "Your last text wasn't saved, because it was over 1 MB, or was invalid and may have held a Secret.",
   },
   verdict: 'Verdict',
+  result: resultTexts,
   starting: 'Starting the cluster…',
   checking: 'Checking the cluster…',
   nothingRan: 'Nothing could run.',
@@ -158,7 +161,7 @@ export const ownYaml = {
   },
   notTested: {
     title: 'Not tested',
-    dump: 'Mistakes in the files. They have a `uid`, a `status` or a Node, so they run as a copy of a cluster, which repairs what it can.',
+    dump: "Mistakes in the files. They have a Node, a system pod or a pod that wasn't Ready, so they run as a copy of a cluster, which repairs what it can.",
     standIns:
       "What really runs in {{names}}. A stand-in takes an image's place: a simple program that answers requests.",
     pulls: 'Pulling those images. A stand-in needs no registry, so missing `imagePullSecrets` go unnoticed.',
@@ -176,6 +179,7 @@ export const ownYaml = {
     balancer: "A load balancer. This cluster has no cloud, so a LoadBalancer Service's external IP stays pending.",
     permissions: 'RBAC permissions: a stand-in never calls the Kubernetes API.',
     ignored: '{{object}}: `{{field}}` depends on your real cluster, so it is left out.',
+    overlays: 'The other kustomizations: {{names}}. To run one, select **Nodes and stand-ins**.',
     leftOut: "Files that the kustomization doesn't list: {{names}}.",
   },
 } as const;

@@ -64,6 +64,26 @@ export const ownYaml: Translation<typeof english> = {
     lost: '마지막으로 편집한 내용은 1 MB를 넘었거나, 시크릿이 있을 수 있는 잘못된 YAML이어서 저장되지 않았습니다.',
   },
   verdict: '실행 결과',
+  result: {
+    passed: '통과',
+    failed: '실패',
+    couldNotTell: '판정 불가',
+    reason: {
+      nothingRan: '실행된 파드가 없어 아무것도 테스트하지 못했습니다.',
+      notSimulated: 'Kubeglass는 {{names}}의 파드를 실행할 수 없습니다.',
+      notReady: '{{names}}에 Ready 상태이거나 정상 종료된 파드가 없습니다.',
+      noResponse: '{{names}}에 보낸 요청이 하나도 성공하지 못했습니다.',
+    },
+    advice: {
+      nothingRan:
+        'Kubeglass는 디플로이먼트, 잡 같은 기본 워크로드만 실행합니다. 이런 워크로드가 있는 파일을 포함하세요.',
+      notSimulated: '커스텀 리소스의 파드를 테스트하려면 파드 템플릿을 디플로이먼트에 넣어 확인하세요.',
+      fix: '의심되는 실수를 살펴보세요. 파일이 올바르다면 앱에 필요한 것이 Kubeglass에 없는 것이므로 실제 클러스터에서 테스트하세요.',
+      fix_port: '의심되는 실수를 수정하세요. 앱이 실제로 그 포트에서 수신한다면 `containerPort`로 선언하세요.',
+      fix_nodes: '의심되는 실수를 수정하세요. 실제 노드가 다르다면 {{nodeOptions}}에서 설정하세요.',
+      fix_complete: '의심되는 실수를 수정하세요. 빠진 항목이 다른 파일에 있다면 그 파일도 포함하세요.',
+    },
+  },
   starting: '클러스터를 시작하는 중…',
   checking: '클러스터를 확인하는 중…',
   nothingRan: '아무것도 실행하지 못했습니다.',
@@ -159,7 +179,7 @@ export const ownYaml: Translation<typeof english> = {
   },
   notTested: {
     title: '테스트하지 않은 것',
-    dump: '파일의 실수. `uid`, `status` 또는 Node가 있어 클러스터의 복사본으로 실행하며, 고칠 수 있는 부분은 고칩니다.',
+    dump: '파일의 실수. Node, 시스템 파드 또는 Ready 상태가 아닌 파드가 있어 클러스터의 복사본으로 실행하며, 고칠 수 있는 부분은 고칩니다.',
     standIns: '{{names}}의 실제 동작. 요청에 응답하는 단순한 모의 프로그램이 대신 실행됩니다.',
     pulls:
       '이 이미지 내려받기. 모의 프로그램에는 레지스트리가 필요 없어 `imagePullSecrets`가 빠져도 드러나지 않습니다.',
@@ -176,6 +196,7 @@ export const ownYaml: Translation<typeof english> = {
     balancer: '로드 밸런서. 이 클러스터에는 클라우드가 없어 LoadBalancer 서비스의 외부 IP가 pending 상태로 남습니다.',
     permissions: 'RBAC 권한. 모의 프로그램은 쿠버네티스 API를 호출하지 않습니다.',
     ignored: '{{object}}: `{{field}}` 필드는 실제 클러스터에 따라 달라지므로 뺐습니다.',
+    overlays: '다른 kustomization: {{names}}. 실행하려면 **노드와 모의 프로그램**을 선택하세요.',
     leftOut: 'kustomization에 없는 파일: {{names}}.',
   },
 };
