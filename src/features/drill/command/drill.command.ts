@@ -12,22 +12,30 @@ import { idOfName, withImport } from '../logic/imported.ts';
 import { markdownOf } from '../logic/markdown.ts';
 import { untestedOf } from '../logic/sentences.ts';
 import type { DrillPlan, DrillResults } from '../logic/types.ts';
+import { type Broken, brokenIn, checkFailures, refusalsIn } from './broken.ts';
 import { judge } from './gate.ts';
 import { importLines, kustomizationError, refusalLines } from '../../import/command/import-text.ts';
 import { readInputs } from '../../import/command/inputs.ts';
 import { jsonOf } from './json.ts';
 import { type Job, parse } from './options.ts';
 import { reportLines } from './report.ts';
-import { isIgnored, matches, withinScope } from './scope.ts';
+import { concerns, isIgnored, matches, withinScope } from './scope.ts';
 import { fail, listOf, showProgress, usageError, wrap } from '../../import/command/text.ts';
 import { askerOf, type DrillRunner, tryFailures } from './threads.ts';
 
 const USAGE = 'usage: kubeglass drill [options] FILE…  (- reads standard input; --help lists the options)';
+const OLD_BASELINE = "Warning: the baseline is too old to record these problems, so they don't fail the drill:";
+const RENEW = 'To accept them and fail on new ones, create a new baseline:';
 
 /** Why the drill can't run on what was imported, if so. */
-function obstacleLines({ options, scope }: Job, result: ImportResult, plan: DrillPlan): string[] | undefined {
+function obstacleLines({ options, scope, failOn }: Job, result: ImportResult, plan: DrillPlan): string[] | undefined {
   const error = kustomizationError(result.summary, options);
   if (error) return [error];
+  const { kustomizations } = result.summary;
+  if (failOn && options.kustomization === undefined && kustomizations.length > 1)
+    return wrap(
+      `a drill tests one kustomization; run it with --kustomization for each of: ${kustomizations.join(', ')}`,
+    );
   const summary = importLines(result, options);
   if (plan.failures.length === 0) return ['the cluster has no worker node to test', ...summary];
   if (result.readyPods === 0 && plan.notReady.length === 0) {
@@ -55,25 +63,22 @@ async function run(job: Job, runner: DrillRunner, { session }: ImportResult, pla
 }
 
 /** Prints the report, and returns the exit code. The gate's verdict goes to standard error unless the report is text. */
-function report(
-  { format, failOn, baseline, scope, options }: Job,
-  result: ImportResult,
-  results: DrillResults,
-): number {
-  const problems = result.summary.problems.filter(({ object }) => !object || !isIgnored(scope, idOfName(object)));
-  const judgment = failOn && judge(results, problems, failOn, baseline);
-  const reasons = judgment?.reasons.map((reason) => `- ${reason}`) ?? [];
-  const verdict = judgment ? [judgment.summary, ...reasons.flatMap((reason) => wrap(reason))] : [];
-  if (format === 'json') printJson(jsonOf(results, result.summary));
+function report(job: Job, result: ImportResult, results: DrillResults, broken: readonly Broken[]): number {
+  const { format, failOn, baseline, scope, options, renewal } = job;
+  const problems = refusalsIn(result).filter(({ object }) => !object || !isIgnored(scope, idOfName(object)));
+  const judgment = failOn && judge(results, problems, failOn, baseline, broken);
+  const bullets = (items: readonly string[]): string[] => items.flatMap((item) => wrap(`- ${item}`));
+  const warning = judgment?.unjudged.length ? [OLD_BASELINE, ...bullets(judgment.unjudged), RENEW, renewal] : [];
+  const verdict = judgment ? [...warning, judgment.summary, ...bullets(judgment.reasons)] : [];
+  if (format === 'json') printJson(jsonOf(results, result.summary, broken));
   else if (format === 'text') print([...reportLines(result.session, results), ...verdict]);
   else {
-    const imported = ['```text', ...importLines(result, options), '```'].join('\n');
-    const lead = [...(judgment ? [[`**${judgment.summary}**`, '', ...reasons].join('\n').trim()] : []), imported];
+    const lead = { ...judgment, preformatted: [warning, importLines(result, options)] };
     print(markdownOf(sayInEnglish, result.session, results, lead).trimEnd().split('\n'));
   }
-  if (!judgment || judgment.hasPassed) return 0;
-  if (format !== 'text') printError(verdict);
-  return 1;
+  const hasFailed = judgment?.hasPassed === false;
+  if (format !== 'text' && (hasFailed || warning.length > 0)) printError(verdict);
+  return Number(hasFailed);
 }
 
 async function drill(argv: readonly string[], runner: DrillRunner): Promise<number> {
@@ -96,7 +101,11 @@ async function drill(argv: readonly string[], runner: DrillRunner): Promise<numb
   if (obstacle) return fail(obstacle);
   showProgress('');
   if (job.format === 'text') print(importLines(result, options));
-  return report(job, result, await run(job, runner, result, plan));
+  // The threads have their first failures by the time that this one looks for what is already broken.
+  const running = run(job, runner, result, plan);
+  const broken = job.failOn || job.format === 'json' ? brokenIn(checkFailures(files, options), result, plan) : [];
+  const chosen = broken.filter((one) => concerns(job.scope, plan, one));
+  return report(job, result, await running, chosen);
 }
 
 /** Exits with 1 if `--fail-on` finds a problem, with 2 if the command line or the input is invalid, and else with 0. */

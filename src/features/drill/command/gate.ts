@@ -4,9 +4,10 @@ import type { ImportProblem } from '../../import/logic/types.ts';
 import { groupBy } from '../logic/collections.ts';
 import { sayInEnglish as say } from '../logic/english.ts';
 import { idOfName } from '../logic/imported.ts';
-import { harmedIn } from '../logic/problems.ts';
+import { harmedIn, lossesIn } from '../logic/problems.ts';
 import { kindsText, objectText } from '../logic/sentences.ts';
 import type { DrillPlan, DrillResults, Failure, DrillVerdict } from '../logic/types.ts';
+import type { Broken } from './broken.ts';
 import { plural } from '../../import/command/text.ts';
 
 interface Counts {
@@ -23,6 +24,8 @@ export interface Baseline {
     readonly services?: Readonly<Record<string, Counts>>;
     readonly degraded?: readonly string[];
   }[];
+  readonly dataLoss?: readonly { readonly workload: string }[];
+  readonly broken?: readonly Broken[];
   readonly notReady?: readonly { readonly workload: string }[];
   readonly notTested?: DrillPlan['notTested'];
   readonly import?: { readonly problems?: readonly ImportProblem[] };
@@ -31,14 +34,15 @@ export interface Baseline {
 /** Something that fails the gate, unless the baseline has it. */
 interface Breach {
   readonly text: string;
-  readonly isKnown: boolean;
+  /** This is undefined if the baseline is too old to record such a problem. */
+  readonly isKnown: boolean | undefined;
 }
 
 const isListOfObjects = (value: unknown): boolean =>
   Array.isArray(value) && value.every((item) => typeof item === 'object' && item !== null);
 
 function isBaseline(value: Baseline | null): value is Baseline {
-  const optional = [value?.notReady, value?.notTested, value?.import?.problems];
+  const optional = [value?.dataLoss, value?.broken, value?.notReady, value?.notTested, value?.import?.problems];
   return (
     isListOfObjects(value?.failures) &&
     value!.failures.every(({ kind, degraded = [] }) => typeof kind === 'string' && Array.isArray(degraded)) &&
@@ -105,14 +109,32 @@ function problemBreaches(problems: readonly ImportProblem[], baseline: Baseline)
   const known = new Set(baseline.import?.problems?.map(problemKey));
   return problems.map((problem) => ({
     text: `${problem.object ? objectText(idOfName(problem.object)) : problem.path} was refused: ${problem.message}`,
-    isKnown: known.has(problemKey(problem)),
+    // Anything could change in a document that can't be read, so only a baseline from before `broken` excuses one.
+    isKnown: known.has(problemKey(problem)) && (problem.object !== undefined || !baseline.broken),
   }));
 }
+
+const lossBreaches = ({ outcomes }: DrillResults, { dataLoss }: Baseline): Breach[] =>
+  lossesIn(outcomes)
+    .filter(({ loss }) => !loss.isGuess)
+    .map(({ loss: { workload }, kinds }) => ({
+      text: `${objectText(workload)} loses data when ${kindsText(say, kinds)}`,
+      isKnown: dataLoss?.some((old) => old.workload === workload),
+    }));
+
+const brokenBreach = ({ object, rule, message }: Broken, baseline: Baseline): Breach => ({
+  text: `Before any failure: ${message}`,
+  isKnown:
+    (rule === 'not-ready' && wasNotReady(baseline, object)) ||
+    baseline.broken?.some((old) => old.object === object && old.rule === rule && rule !== 'unreadable'),
+});
 
 export interface Judgment {
   readonly hasPassed: boolean;
   readonly summary: string;
   readonly reasons: readonly string[];
+  /** These problems don't count, because the baseline is too old to record them. */
+  readonly unjudged: readonly string[];
 }
 
 /** Decides whether a drill passes `--fail-on`. What couldn't be imported or never ran fails too, because it's untested. */
@@ -121,8 +143,9 @@ export function judge(
   problems: readonly ImportProblem[],
   failOn: DrillVerdict,
   baseline?: Baseline,
+  broken: readonly Broken[] = [],
 ): Judgment {
-  const earlier = baseline ?? { failures: [] };
+  const earlier = baseline ?? { failures: [], dataLoss: [], broken: [] };
   const neverReady = results.plan.notTested.filter(({ reason }) => reason === 'not-ready');
   const breaches = [
     ...problemBreaches(problems, earlier),
@@ -130,11 +153,15 @@ export function judge(
       text: `${objectText(object)} has no Ready pod even before a failure`,
       isKnown: wasNotReady(earlier, object),
     })),
+    ...broken.map((one) => brokenBreach(one, earlier)),
+    ...lossBreaches(results, earlier),
     ...harmBreaches(results, failOn, earlier),
   ];
-  const reasons = breaches.filter(({ isKnown }) => !isKnown).map(({ text }) => text);
-  const known = baseline ? ` The baseline already has ${plural(breaches.length - reasons.length, 'problem')}.` : '';
+  const textsOf = (state: Breach['isKnown']): string[] =>
+    breaches.flatMap(({ isKnown, text }) => (isKnown === state ? text : []));
+  const [reasons, unjudged] = [textsOf(false), textsOf(undefined)];
+  const known = baseline ? ` The baseline already has ${plural(textsOf(true).length, 'problem')}.` : '';
   const found = `${plural(reasons.length, baseline ? 'new problem' : 'problem')}.${known}`;
   const hasPassed = reasons.length === 0;
-  return { hasPassed, summary: `${hasPassed ? 'Passed' : 'Failed'} --fail-on ${failOn}: ${found}`, reasons };
+  return { hasPassed, summary: `${hasPassed ? 'Passed' : 'Failed'} --fail-on ${failOn}: ${found}`, reasons, unjudged };
 }

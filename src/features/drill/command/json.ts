@@ -1,12 +1,11 @@
 import type { ImportSummary } from '../../import/logic/types.ts';
 import { adviceFor } from '../logic/advice.ts';
+import { mapValues } from '../logic/collections.ts';
 import { harmedIn, lossesIn } from '../logic/problems.ts';
 import { commandOf, commandsOf, helpedBy } from '../logic/sentences.ts';
 import { foldAdvice } from '../logic/similar-advice.ts';
 import type { Advice, DrillResults, FailureOutcome, Finding } from '../logic/types.ts';
-
-const mapValues = <T, U>(record: Readonly<Record<string, T>>, map: (value: T) => U): Record<string, U> =>
-  Object.fromEntries(Object.entries(record).map(([key, value]) => [key, map(value)]));
+import type { Broken } from './broken.ts';
 
 function findingJson(finding: Finding, all: readonly Advice[]): object {
   const { candidate, ...rest } = finding;
@@ -39,8 +38,13 @@ function fixJson(similar: readonly Advice[]): object {
   return { kind: fix.kind, workloads: helpedBy(similar), command, remaining, deletesData };
 }
 
-export const jsonOf = ({ plan, outcomes, advice }: DrillResults, summary: ImportSummary): object => ({
+export const jsonOf = (
+  { plan, outcomes, advice }: DrillResults,
+  summary: ImportSummary,
+  broken: readonly Broken[] = [],
+): object => ({
   dataLoss: lossesIn(outcomes).map(({ loss, kinds }) => ({ ...loss, kinds })),
+  broken,
   fixes: foldAdvice(advice).map(fixJson),
   failures: outcomes.map((outcome) => failureJson(outcome, advice)),
   notReady: plan.notReady,

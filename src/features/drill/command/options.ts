@@ -27,6 +27,17 @@ function verdictOf(value: string | undefined): DrillVerdict | undefined {
   throw new Error('--fail-on must be outage or degraded');
 }
 
+/** Returns the command that replaces the baseline. It keeps the files, and the options that change the results. */
+function renewalOf(argv: readonly string[], path: string): string {
+  const quoted = (word: string): string => (/^[\w./:=,-]+$/.test(word) ? word : `'${word.replaceAll("'", "'\\''")}'`);
+  const isDropped = (word: string, index: number): boolean =>
+    /^--(json|markdown|baseline|fail-on)(=|$)/.test(word) || /^--(baseline|fail-on)$/.test(argv[index - 1] ?? '');
+  return `kubeglass drill --json ${argv
+    .filter((word, index) => !isDropped(word, index))
+    .map(quoted)
+    .join(' ')} > ${quoted(path)}`;
+}
+
 export type Job = ReturnType<typeof parse>;
 
 /** Throws an error for the user if the command line or the baseline is invalid. */
@@ -43,5 +54,6 @@ export function parse(argv: readonly string[]) {
     scope: { only: patternsOf('only', values.only), ignore: patternsOf('ignore', values.ignore) },
     failOn: verdictOf(values['fail-on'] ?? (values.baseline === undefined ? undefined : 'outage')),
     baseline: values.baseline === undefined ? undefined : readBaseline(values.baseline),
+    renewal: renewalOf(argv, values.baseline ?? ''),
   } as const;
 }

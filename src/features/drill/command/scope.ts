@@ -1,4 +1,5 @@
 import type { DrillPlan, FailureOutcome } from '../logic/types.ts';
+import type { Broken } from './broken.ts';
 
 /** The patterns of `--only` and `--ignore`. */
 export interface Scope {
@@ -18,6 +19,15 @@ export const isIgnored = ({ ignore }: Scope, id: string): boolean => ignore.some
 
 const includes = (scope: Scope, id: string): boolean =>
   !isIgnored(scope, id) && (scope.only.length === 0 || scope.only.some((pattern) => matches(pattern, id)));
+
+/** A problem goes with the objects that cause it. `--only` also keeps one that breaks a chosen workload or its Service. */
+export function concerns(scope: Scope, plan: DrillPlan, { object, rule, related = [], affects = [] }: Broken): boolean {
+  const behind = (id: string): string[] =>
+    Object.keys(plan.workloads).filter((one) => plan.workloads[one]!.includes(id.replace('/Service/', '/')));
+  const causes = [object, ...related];
+  const isChosen = [...causes, ...behind(object), ...affects].some((id) => includes(scope, id));
+  return rule === 'unreadable' || (isChosen && !causes.some((id) => isIgnored(scope, id)));
+}
 
 const pick = <T>(record: Readonly<Record<string, T>>, keeps: (key: string) => boolean): Record<string, T> =>
   Object.fromEntries(Object.entries(record).filter(([key]) => keeps(key)));

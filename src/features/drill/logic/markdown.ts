@@ -1,5 +1,7 @@
 import type { SessionFile } from '../../../protocol/index.ts';
+import { mapValues } from './collections.ts';
 import type { Say } from './english.ts';
+import { escaped, fenced, literal } from './markdown-text.ts';
 import {
   causeOf,
   foldFailures,
@@ -38,16 +40,16 @@ const list = (items: readonly string[]): string[] =>
 const section = (title: string, blocks: readonly string[]): string[] =>
   blocks.length > 0 ? [`## ${title}`, ...blocks] : [];
 
-const fenced = (language: string, text: string): string[] => (text ? [`\`\`\`${language}\n${text}\n\`\`\``] : []);
+const nameOf = (id: string): string => literal(objectText(id));
 
 function lossBlocks(say: Say, losses: readonly Loss[]): string[] {
-  const items = losses.map((one) => `**${objectText(one.loss.workload)}.** ${lossSummary(say, one)}`);
+  const items = losses.map((one) => `**${nameOf(one.loss.workload)}.** ${lossSummary(say, one)}`);
   return items.length > 0 ? [...list(items), say('loss.text')] : [];
 }
 
 function adviceBlocks(say: Say, similar: readonly Advice[]): string[] {
   const [{ fix }] = similar as [Advice];
-  const names = helpedBy(similar).map(objectText);
+  const names = helpedBy(similar).map(nameOf);
   return [
     `### ${say(`advice.${fix.kind}`)}`,
     `**${someOf(say, names, 20)}.** ${testedText(say, similar)}`,
@@ -64,7 +66,7 @@ function causeBlocks(say: Say, problems: readonly DrillProblem[], all: readonly 
   const items = problems.map((problem) => {
     const { advice, options } = remedyOf(say, problem, all, told);
     const when = say('when', { failure: failureText(say, problem.outcome), effect: effectOf(say, problem) });
-    const parts = [`**${objectText(problem.workload)}.**`, when, advice.length > 0 && say('advice.above'), options];
+    const parts = [`**${nameOf(problem.workload)}.**`, when, advice.length > 0 && say('advice.above'), options];
     return parts.filter(Boolean).join(' ');
   });
   return [`### ${say(`cause.${cause}.title`)}`, say(`cause.${cause}.text`), ...list(items)];
@@ -83,7 +85,7 @@ function failureBlocks(say: Say, [outcome, ...same]: readonly FailureOutcome[], 
     .slice(0, harmedIn(outcome!).length)
     .map((problem) => {
       const { before, least, after, afterRange } = outcome!.workloads[problem.workload]!;
-      return [objectText(problem.workload), before, least, afterRange?.join('–') ?? after, effectOf(say, problem)].join(
+      return [nameOf(problem.workload), before, least, afterRange?.join('–') ?? after, effectOf(say, problem)].join(
         ' | ',
       );
     });
@@ -96,20 +98,33 @@ function failureBlocks(say: Say, [outcome, ...same]: readonly FailureOutcome[], 
   ];
 }
 
-/** The whole report. `lead` has Markdown blocks that go below the headline. */
+/** Plain text that the command puts below the headline. Each item of `preformatted` is a block of lines. */
+interface Lead {
+  readonly summary?: string;
+  readonly reasons?: readonly string[];
+  readonly preformatted?: readonly (readonly string[])[];
+}
+
+/** Returns the whole report. Only the sentences themselves can have markup, and their values can't. */
 export function markdownOf(
-  say: Say,
+  fill: Say,
   session: SessionFile,
   results: DrillResults,
-  lead: readonly string[] = [],
+  { summary, reasons = [], preformatted = [] }: Lead = {},
 ): string {
+  const say: Say = (key, values = {}) =>
+    fill(
+      key,
+      mapValues(values, (value) => (typeof value === 'string' ? literal(value) : value)),
+    );
   const { plan, outcomes, advice } = results;
   const { title, totals } = headlineOf(say, results);
   const told: Told = new Map();
   const blocks = [
     `# ${say('title')}: ${title}`,
     totals,
-    ...lead,
+    ...(summary ? [`**${summary}**`, ...list(reasons.map(literal))] : []),
+    ...preformatted.flatMap((lines) => fenced('text', lines.join('\n'))),
     ...section(say('loss.title'), lossBlocks(say, lossesIn(outcomes))),
     ...section(
       say('sections.fixes'),
@@ -127,5 +142,5 @@ export function markdownOf(
     ),
     ...section(say('sections.assumptions'), list(assumptionsOf(say, session))),
   ];
-  return `${blocks.join('\n\n')}\n`;
+  return `${blocks.map(escaped).join('\n\n')}\n`;
 }

@@ -138,10 +138,11 @@ test("a node without a zone label is named as the cause, and isn't counted as a 
   expect(text).not.toContain('kubectl patch');
 });
 
-test('data loss leads the report, but fails no gate, and an ignored database is left out', async () => {
+test('data loss leads the report, and fails the gate, and an ignored database is left out', async () => {
   const items = [workload('postgres', 2), workload('mongo', 1)];
   const { status, text } = await drill(items, '--ignore mongo --fail-on degraded --markdown');
-  expect(status).toBe(0);
+  expect(status).toBe(1);
+  expect(text).toContain('1 problem.** - Deployment default/postgres loses data when');
   expect(text).toMatch(/^# Failure drill: 1 workload loses data .*## Data loss - \*\*Deployment default\/postgres/);
   expect(text).toContain('This affects 1 of 2 pods.');
   expect(text).not.toContain('default/mongo');
