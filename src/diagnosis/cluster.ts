@@ -150,10 +150,10 @@ export class Cluster implements Objects {
     );
   }
 
-  /** Whether an operator may supply the Service with this name, or its pods. */
-  isOperated(name: string): boolean {
+  /** Whether an operator may supply the Service with this name, or its pods. Without a name, whether it may supply any. */
+  isOperated(name?: string): boolean {
     const owners = this.source.files?.custom?.filter(({ kind }) => !CREATES_NO_PODS.test(kind)) ?? [];
-    return owners.some((one) => isSimilar(name, one.name));
+    return owners.some((one) => name === undefined || isSimilar(name, one.name));
   }
 
   childrenOf({ metadata: { uid = '' } }: KubeObject): readonly KubeObject[] {

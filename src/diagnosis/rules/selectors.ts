@@ -12,6 +12,8 @@ import { selectedBy, serversOf, type Workload, WORKLOAD_KINDS, workloadsIn } fro
 
 type Labels = Readonly<Record<string, string>>;
 
+const POD_NAME = 'statefulset.kubernetes.io/pod-name';
+
 export const effectsOf = (
   cluster: Cluster,
   service: KubeObject,
@@ -81,6 +83,15 @@ function wrongLabels(service: KubeObject, meant: Workload): Omit<Mistake, 'rule'
   };
 }
 
+/** Whether a Service is for one pod of a StatefulSet that is scaled to zero. */
+const isForIdlePod = (cluster: Cluster, service: KubeObject): boolean =>
+  cluster
+    .beside(service, 'StatefulSet')
+    .some(
+      ({ metadata, spec }) =>
+        spec.replicas === 0 && service.spec.selector[POD_NAME]?.replace(/-\d+$/, '') === metadata.name,
+    );
+
 export function* selectors(cluster: Cluster): Generator<Mistake> {
   const all = workloadsIn(cluster).filter(({ object }) => !object.kind.endsWith('Job'));
   for (const service of cluster.own('Service')) {
@@ -96,6 +107,7 @@ export function* selectors(cluster: Cluster): Generator<Mistake> {
     )
       continue;
     if (cluster.rejected(...WORKLOAD_KINDS).length > 0 || cluster.isOperated(name)) continue;
+    if (isForIdlePod(cluster, service)) continue;
     const { symptom = 'noEndpoints', affects } = effectsOf(cluster, service);
     const [common, near] = [
       { rule: 'selector', symptom, affects } as const,
@@ -107,7 +119,7 @@ export function* selectors(cluster: Cluster): Generator<Mistake> {
     );
     const meant =
       workloadLike(spec.selector, name, near) ??
-      (cluster.source.files && onlyOne(near.filter(({ services }) => services.length === 0)));
+      (cluster.source.files && !cluster.isOperated() && onlyOne(near.filter(({ services }) => services.length === 0)));
     if (elsewhere)
       yield {
         ...common,
@@ -122,7 +134,7 @@ export function* selectors(cluster: Cluster): Generator<Mistake> {
         variant: 'none',
         values: { selector: labelsText(spec.selector) },
         sides: [at(service, 'spec.selector')],
-        assumes: 'complete',
+        assumes: cluster.isOperated() ? 'limit' : 'complete',
       };
   }
 }

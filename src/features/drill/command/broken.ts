@@ -1,10 +1,10 @@
+import type { Mistake } from '../../../diagnosis/model.ts';
 import { findingLines, findingOf } from '../../import/command/check-report.ts';
 import { plain } from '../../import/command/text.ts';
 import { isNote } from '../../import/logic/check/file-mistakes.ts';
 import { planImport, tryImport } from '../../import/logic/index.ts';
 import type { ImportFile, ImportOptions, ImportProblem, ImportResult } from '../../import/logic/types.ts';
 import { outlineOf } from '../../import/logic/user-files/outline.ts';
-import { emptyServicesIn } from '../logic/empty-services.ts';
 import { sayInEnglish as say } from '../logic/english.ts';
 import { idOfName } from '../logic/imported.ts';
 import { objectText, pendingText } from '../logic/sentences.ts';
@@ -22,14 +22,23 @@ export interface Broken {
   readonly affects?: readonly string[];
 }
 
-/** Returns the certain failures that `check` finds in manifests. A dump doesn't run as written, so it has none. */
+/** A suspected mistake counts if it leaves a Service without pods or users without any response, unless Kubeglass may be the cause. */
+function isBreaking({ rule, symptom, variant, assumes }: Mistake, { requests }: ImportResult): boolean {
+  if (assumes === 'limit' || rule === 'unexplained') return !assumes;
+  return (
+    !assumes || (rule === 'selector' && variant === 'none') || (symptom === 'requests' && requests?.succeeded === 0)
+  );
+}
+
+/** Runs the files as `check` does, and returns the findings that show a broken app. */
 export function checkFailures(given: readonly ImportFile[], options: ImportOptions): Broken[] {
   let files = given;
   const plan = planImport(given, { ...options, asWritten: true, runsApp: true }, (rendered) => (files = rendered));
-  if ('code' in plan || !plan.summary.written) return [];
-  const certain = tryImport(plan).mistakes!.filter(({ assumes }) => !assumes);
-  const outline = certain.length > 0 ? files.flatMap(outlineOf) : [];
-  return certain.map((mistake) => {
+  if ('code' in plan) return [];
+  const result = tryImport(plan);
+  const breaking = result.mistakes!.filter((one) => isBreaking(one, result));
+  const outline = breaking.length > 0 ? files.flatMap(outlineOf) : [];
+  return breaking.map((mistake) => {
     const [object, ...related] = mistake.sides.map((side) => (side.object ? idOfName(side.object) : side.path!));
     const message = findingLines(findingOf(mistake, new Map(), outline))[0]!;
     return { object: object!, rule: mistake.rule, message, related, affects: mistake.affects?.map(idOfName) ?? [] };
@@ -43,26 +52,14 @@ const ownerOf = (id: string): string => id.replace(/\/ReplicaSet(\/.*)-\w+$/, '/
 
 /** Adds what the drill's own cluster shows. Refusals and workloads without a Ready pod have their own place in a report. */
 export function brokenIn(checked: readonly Broken[], result: ImportResult, plan: DrillPlan): Broken[] {
-  const empty = emptyServicesIn(result, plan).map((name) => name.replace('/', '/Service/'));
-  const isExcused = ({ rule, object }: Broken): boolean =>
-    rule === 'selector' && plan.services[object.replace('/Service/', '/')] === 0 && !empty.includes(object);
   const reported = new Set([
     ...refusalsIn(result).map(({ object, path }) => (object ? ownerOf(idOfName(object)) : path)),
     ...plan.notTested.flatMap(({ object, reason }) => (reason === 'not-ready' ? object : [])),
   ]);
   const subjectsOf = ({ object, affects = [] }: Broken): string[] => [object, ...affects];
-  const own: Broken[] = [
-    ...empty.map((object) => ({ object, rule: 'selector', message: `${objectText(object)} selects no pod` })),
-    ...plan.notReady
-      .filter(({ workload }) => workload in plan.workloads)
-      .map((pods) => ({
-        object: pods.workload,
-        rule: 'not-ready',
-        message: plain(pendingText(say, pods, objectText)),
-      })),
-  ];
-  const certain = checked.filter((one) => !isExcused(one));
-  const explained = new Set(certain.flatMap(subjectsOf));
-  const all = [...certain, ...own.filter(({ object }) => !explained.has(object))];
-  return all.filter((one) => !subjectsOf(one).some((id) => reported.has(id)));
+  const explained = new Set(checked.flatMap(subjectsOf));
+  const partlyReady = plan.notReady
+    .filter(({ workload }) => workload in plan.workloads && !explained.has(workload))
+    .map((pods) => ({ object: pods.workload, rule: 'not-ready', message: plain(pendingText(say, pods, objectText)) }));
+  return [...checked, ...partlyReady].filter((one) => !subjectsOf(one).some((id) => reported.has(id)));
 }

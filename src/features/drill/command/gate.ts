@@ -109,8 +109,7 @@ function problemBreaches(problems: readonly ImportProblem[], baseline: Baseline)
   const known = new Set(baseline.import?.problems?.map(problemKey));
   return problems.map((problem) => ({
     text: `${problem.object ? objectText(idOfName(problem.object)) : problem.path} was refused: ${problem.message}`,
-    // Anything could change in a document that can't be read, so only a baseline from before `broken` excuses one.
-    isKnown: known.has(problemKey(problem)) && (problem.object !== undefined || !baseline.broken),
+    isKnown: known.has(problemKey(problem)),
   }));
 }
 
@@ -126,7 +125,7 @@ const brokenBreach = ({ object, rule, message }: Broken, baseline: Baseline): Br
   text: `Before any failure: ${message}`,
   isKnown:
     (rule === 'not-ready' && wasNotReady(baseline, object)) ||
-    baseline.broken?.some((old) => old.object === object && old.rule === rule && rule !== 'unreadable'),
+    baseline.broken?.some((old) => old.object === object && old.rule === rule),
 });
 
 export interface Judgment {

@@ -34,6 +34,7 @@ const workload = (app: string, replicas = 2, container: object = {}, kind = 'Dep
   object('apps/v1', kind, app, { replicas, selector: { matchLabels: { app } }, template: templateOf(app, container) });
 const appOf = (...items: object[]): string => write('app.json', { apiVersion: 'v1', kind: 'List', items });
 
+const node = (name: string) => ({ ...object('v1', 'Node', name, {}), status: { capacity: { cpu: 4, memory: '8Gi' } } });
 const web = workload('web');
 const typo = service('web', { app: 'wbe' });
 const operator = object('postgresql.cnpg.io/v1', 'Cluster', 'pg', {});
@@ -73,6 +74,12 @@ test.each([
     'Service/old selector',
   ],
   ['a wrong targetPort', [web, service('web', { app: 'web' }, 8080)], 'Service/web targetPort'],
+  [
+    'a suspected targetPort that fails every request',
+    [workload('web', 2, { image: 'acme/web:1', ports: [{ containerPort: 80 }] }), service('web', { app: 'web' }, 8080)],
+    'Service/web targetPort',
+  ],
+  ['a misspelled selector in a dump', [node('a'), node('b'), web, typo], 'Service/web selector'],
   ['a misspelled field', [workload('web', 2, { imagePulPolicy: 'Always' })], 'Deployment/web rejected'],
   ['a crash loop', [workload('web', 2, { image: 'busybox:1.36', command: ['false'] })], 'Deployment/web unexplained'],
   [
@@ -141,11 +148,11 @@ test.each([[[]], [['--markdown']], [['--json']]])(
   },
 );
 
-test("a new baseline doesn't excuse a document that can't be read", async () => {
+test("a document that can't be read fails once, unless the baseline has it", async () => {
   const files = [appOf(web), write('bad.yaml', 'kind: [')];
-  const { out } = await drill([...files, '--json']);
-  const { status, errors } = await drill([...files, '--baseline', write('drill.json', out), '--json']);
-  expect([status, errors]).toEqual([1, expect.stringContaining(': 1 new problem.')]);
+  const { status, out, errors } = await drill([...files, ...GATE, '--json']);
+  expect([status, errors]).toEqual([1, expect.stringContaining(': 1 problem.')]);
+  expect((await drill([...files, '--baseline', write('drill.json', out)])).status).toBe(0);
 });
 
 test('a gate needs --kustomization if there are several', async () => {

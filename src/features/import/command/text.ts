@@ -23,10 +23,6 @@ export function listOf(names: readonly string[], most = 6): string {
 /** Removes the Markdown from one of the report's sentences. */
 export const plain = (text: string): string => text.replace(/\*\*|`/g, '');
 
-/** Joins lines for a terminal, without the control characters that names and messages from a file may hold. */
-export const printable = (lines: readonly string[]): string =>
-  lines.map((line) => line.replace(/\p{Cc}/gu, ' ')).join('\n');
-
 /** Replaces the previous progress text. An empty text clears the line. */
 export function showProgress(progress: string): void {
   if (process.stderr.isTTY) process.stderr.write(`\r\u001b[K${progress}`);

@@ -95,7 +95,7 @@ test('unreadable input exits with 2, even beside readable input', async () => {
   });
 });
 
-const node = core('Node', 'node-a', 'status: {allocatable: {cpu: 4, memory: 8Gi, pods: 110}}');
+const node = core('Node', 'node-a', 'status: {capacity: {cpu: 4, memory: 8Gi, pods: 110}}');
 
 test('a dump is checked as a copy of its cluster', async () => {
   const dump = joined(caseOf('selector requests'), node);

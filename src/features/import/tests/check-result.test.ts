@@ -26,6 +26,16 @@ test.each([
     ['notSimulated'],
     'Rollout web',
   ],
+  [
+    "a Service for an operator's pods",
+    joined(
+      nginx,
+      custom('Cluster', '{}').replace('web', 'pg'),
+      core('Service', 'console', 'spec: {selector: {example.com/cluster: pg}, ports: [{port: 80}]}'),
+    ),
+    ['noResponse'],
+    'real cluster',
+  ],
   ['no response', joined(ownImage, wrongPort), ['noResponse'], 'declare it as a containerPort'],
   ['a workload that fits no node', joined(nginx, service, huge), ['notReady'], '--memory'],
   ['a limit of Kubeglass', deployment('args: [/missing.conf]', '', 'redis'), ['notReady'], 'real cluster'],
@@ -54,6 +64,13 @@ test.each([
   ['a CronJob that is due', cronJob('* * * * *')],
   ['zero replicas', ownImage.replace('spec:', '$&\n  replicas: 0')],
   ['zero replicas behind a Service', joined(ownImage.replace('spec:', '$&\n  replicas: 0'), service)],
+  [
+    'a Service for one pod of a StatefulSet with zero replicas',
+    joined(
+      ownImage.replace('Deployment', 'StatefulSet').replace('spec:', '$&\n  replicas: 0'),
+      core('Service', 'web-0', 'spec: {selector: {statefulset.kubernetes.io/pod-name: web-0}, ports: [{port: 5432}]}'),
+    ),
+  ],
   ['a finished Job', job('["true"]')],
   ['a Job that was deleted when it finished', job('["true"]', 'ttlSecondsAfterFinished: 0')],
   ['a suspended Job', job('["true"]', 'suspend: true')],
