@@ -1,6 +1,6 @@
 import { YamlError } from './error.ts';
 import { parseYaml } from './parser.ts';
-import { type ReadOptions, valueOf } from './values.ts';
+import { valueOf } from './values.ts';
 
 /** The source text of one document. `firstLine` is the line on which it starts, counted from 1. */
 export interface DocumentText {
@@ -44,17 +44,14 @@ export function splitDocuments(text: string): DocumentText[] {
  * Differs: a document can have at most 1,000 levels of nesting and 100,000 aliases, to stay within a browser's stack
  * and time limits.
  */
-export function readYaml(text: string, options?: ReadOptions): unknown {
-  return valueOf(parseYaml(text), options);
+export function readYaml(text: string): unknown {
+  return valueOf(parseYaml(text));
 }
 
 /** Like `readYaml`, but returns the error instead of throwing it. */
-export function tryYaml(
-  text: string,
-  options?: ReadOptions,
-): { readonly value: unknown } | { readonly error: YamlError } {
+export function tryYaml(text: string): { readonly value: unknown } | { readonly error: YamlError } {
   try {
-    return { value: readYaml(text, options) };
+    return { value: readYaml(text) };
   } catch (error) {
     if (error instanceof YamlError) return { error };
     throw error;

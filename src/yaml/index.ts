@@ -4,5 +4,5 @@ export { lineStart, type Position, positionAt, positionOf, type Range, rangeOf, 
 export type { YamlNode } from './nodes.ts';
 export { parseYaml } from './parser.ts';
 export { noBreakKeyIn, type PasteMistake, pasteMistakeAt } from './paste-mistakes.ts';
-export { type ReadOptions, valueOf } from './values.ts';
+export { valueOf } from './values.ts';
 export { toYaml } from './write.ts';

@@ -3,11 +3,6 @@ import { nameOfKey } from './key-names.ts';
 import { CORE_TAGS, type MappingNode, type ScalarNode, type YamlNode } from './nodes.ts';
 import { type Scalar, scalarOf } from './scalars.ts';
 
-export interface ReadOptions {
-  /** Rejects duplicate keys in a mapping. Otherwise the last one wins, as in kubectl. */
-  readonly uniqueKeys?: boolean;
-}
-
 /** Limits alias expansion as goyaml does. Source: goyaml.v2 decode.go, allowedAliasRatio. */
 const [FEW_STEPS, MANY_STEPS] = [400_000, 4_000_000];
 const allowedRatio = (steps: number): number =>
@@ -27,21 +22,16 @@ interface Built {
 
 /**
  * Converts a document to JSON as YAMLToJSON in sigs.k8s.io/yaml v1.4 does. Aliased values are shared, not copied.
- * Throws a YamlError.
+ * Of a repeated key, the last value wins. `root` may also be a part of a document. Throws a YamlError.
  */
-export function valueOf(root: YamlNode | undefined, options: ReadOptions = {}): unknown {
-  return root === undefined ? null : new Builder(options).value(root);
+export function valueOf(root: YamlNode | undefined): unknown {
+  return root === undefined ? null : new Builder().value(root);
 }
 
 class Builder {
-  readonly #uniqueKeys: boolean;
   readonly #built = new Map<YamlNode, Built>();
   #steps = 0;
   #aliased = 0;
-
-  constructor({ uniqueKeys = false }: ReadOptions) {
-    this.#uniqueKeys = uniqueKeys;
-  }
 
   value(node: YamlNode): unknown {
     const before = this.#steps++;
@@ -64,9 +54,9 @@ class Builder {
   }
 
   #again(name: string, target: YamlNode | undefined, offset: number): unknown {
-    const built =
-      target?.kind === 'scalar' ? { value: jsonScalar(target), steps: 1 } : target && this.#built.get(target);
-    if (built === undefined) throw new YamlError(`anchor '${name}' value contains itself`, offset);
+    if (target === undefined) throw new YamlError(`anchor '${name}' value contains itself`, offset);
+    if (!this.#built.has(target)) this.value(target);
+    const built = this.#built.get(target)!;
     this.#steps += built.steps;
     this.#aliased += built.steps;
     if (this.#aliased > 100 && this.#steps > 1000 && this.#aliased > allowedRatio(this.#steps) * this.#steps)
@@ -76,17 +66,13 @@ class Builder {
 
   #mapping({ pairs }: MappingNode): Fields {
     const fields: Fields = {};
-    const own = this.#uniqueKeys ? new Set<string>() : undefined;
     for (const [key, value] of pairs) {
       if (isMerge(key)) {
         this.#merge(fields, value);
         continue;
       }
-      const name = nameOfKey(key, value);
       this.#steps++;
-      if (own?.has(name)) throw new YamlError(`key ${JSON.stringify(name)} already set in map`, key.start);
-      own?.add(name);
-      put(fields, name, this.value(value));
+      put(fields, nameOfKey(key, value), this.value(value));
     }
     return fields;
   }
@@ -109,7 +95,7 @@ function put(fields: Fields, name: string, value: unknown): void {
   else Object.defineProperty(fields, name, { value, enumerable: true, configurable: true, writable: true });
 }
 
-const isMerge = (key: YamlNode): boolean =>
+export const isMerge = (key: YamlNode): boolean =>
   key.kind === 'scalar' && key.text === '<<' && (key.tag === undefined ? key.plain : key.tag === `${CORE_TAGS}merge`);
 
 /** JSON has no infinity. */

@@ -12,6 +12,7 @@ import {
   tryYaml,
   YamlError,
 } from '../../yaml/index.ts';
+import { repeatedKeysIn } from '../../yaml/repeated-keys.ts';
 import { IMPLIED_VERSION } from '../../simulation/versions/names.ts';
 import type { Refusal } from '../validation/schema.ts';
 import type { SessionFile } from '../sessions/session-file.ts';
@@ -81,7 +82,9 @@ function dataOf(
         'a scenario must be a single YAML document, but a second one starts here',
         lineStart(text, second.firstLine),
       );
-    return { value: readYaml(text, { uniqueKeys: true }) };
+    const [{ steps, kept } = {}] = repeatedKeysIn(text);
+    if (kept) throw new YamlError(`key ${JSON.stringify(steps!.at(-1))} already set in map`, kept[0].start);
+    return { value: readYaml(text) };
   } catch (error) {
     if (!(error instanceof YamlError)) throw error;
     return { value: undefined, broken: error.reason, at: { from: error.offset, to: error.offset } };

@@ -14,6 +14,7 @@ export const panels = {
     outdent: 'Outdent',
     done: 'Close the keyboard',
   },
+  repeatedKey: 'The key "{{name}}" is repeated. The value on line {{last}} discards the one on line {{first}}.',
   lineage: {
     title: 'Owners and dependents',
     pods_one: '{{count}} pod',

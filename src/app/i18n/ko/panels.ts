@@ -17,6 +17,7 @@ export const panels: Translation<typeof english> = {
     outdent: '내어쓰기',
     done: '키보드 닫기',
   },
+  repeatedKey: '"{{name}}" 키가 중복되었습니다. {{last}}번 줄의 값만 남고 {{first}}번 줄의 값은 버려집니다.',
   lineage: {
     title: '소유자와 종속 오브젝트',
     pods_one: '파드 {{count}}개',

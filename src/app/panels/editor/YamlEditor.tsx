@@ -13,6 +13,7 @@ import { store } from '../../state/index.ts';
 import { useBreakpoint } from '../../ui/useBreakpoint.ts';
 import { EditorKeys } from './EditorKeys.tsx';
 import { look } from './look.ts';
+import { useRepeatedKeys } from './useRepeatedKeys.ts';
 
 /** A validation message and the text range it applies to. */
 export interface EditorProblem {
@@ -34,9 +35,12 @@ export interface YamlEditorProps {
   readonly extensions?: Extension;
   /** Replaces YAML, for a format that contains it. */
   readonly language?: Extension;
+  /** Matches the whole lines that are YAML, where repeated keys are marked. Default: all of them. Null: none. */
+  readonly yamlParts?: RegExp | null | undefined;
 }
 
 const NONE: readonly EditorProblem[] = [];
+const WHOLE_TEXT = /[^]+/g;
 
 /**
  * Checks pasted or dropped text before the editor gets it. Deeply nested brackets would freeze the page for seconds.
@@ -103,11 +107,14 @@ export function YamlEditor({
   autoFocus = false,
   extensions,
   language,
+  yamlParts = WHOLE_TEXT,
 }: YamlEditorProps) {
   const place = useRef<HTMLDivElement>(null);
   const view = useRef<EditorView>(null);
   /** The editor's current text, cached so that comparing it doesn't require joining all lines. */
   const held = useRef('');
+  const [doc, setDoc] = useState(() => EditorState.create().doc);
+  const repeats = useRepeatedKeys(doc, yamlParts) ?? NONE;
   const isTouch = useBreakpoint('touch');
   const [keyRow] = useState(() => (isTouch ? document.createElement('div') : null));
   const calls = useRef({ onChange, onSubmit });
@@ -117,6 +124,7 @@ export function YamlEditor({
   useEffect(() => {
     const submit = Prec.highest(keymap.of([{ key: 'Mod-Enter', run: () => (calls.current.onSubmit(), true) }]));
     const changed = EditorView.updateListener.of((update) => {
+      if (update.docChanged) setDoc(update.state.doc);
       if (update.docChanged) calls.current.onChange((held.current = changedBy(held.current, update.changes)));
     });
     const own = [language ?? yaml(), named(label), showPanel.of(keyRow && (() => ({ dom: keyRow })))];
@@ -139,14 +147,16 @@ export function YamlEditor({
     const editor = view.current;
     if (!editor) return;
     const length = editor.state.doc.length;
-    const shown = problems.map(({ from, to, message, isWarning }) => ({
+    const lineOf = ({ from }: EditorProblem): number => editor.state.doc.lineAt(Math.min(from, length)).number;
+    const unmarked = repeats.filter((one) => !problems.some((own) => lineOf(own) === lineOf(one)));
+    const shown = [...problems, ...unmarked].map(({ from, to, message, isWarning }) => ({
       from: Math.min(from, length),
       to: Math.min(Math.max(from, to), length),
       severity: isWarning ? ('warning' as const) : ('error' as const),
       message,
     }));
     editor.dispatch(setDiagnostics(editor.state, shown));
-  }, [problems, label, extensions, language]);
+  }, [problems, repeats, label, extensions, language]);
   return (
     <div className="editor" ref={place}>
       {keyRow && createPortal(<EditorKeys view={view} />, keyRow)}

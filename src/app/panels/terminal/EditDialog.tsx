@@ -106,6 +106,7 @@ export function EditDialog({ record }: { readonly record: OutputRecord }) {
           onChange={onChange}
           onSubmit={save}
           extensions={extensions}
+          yamlParts={file === undefined || /\.(ya?ml|json)$/i.test(file) ? undefined : null}
           autoFocus
         />
       </div>

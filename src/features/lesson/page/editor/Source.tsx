@@ -39,6 +39,9 @@ const extensions = [
   }),
 ];
 
+/** Matches the text of the front matter, and of each `yaml` or `step` block. */
+const YAML_PARTS = /(?<=(?<![^])---\n)[^]*?(?=^---)|(?<=^ *(```+|~~~+)(?:yaml|step)\b.*\n)[^]*?(?=^ *\1)/gm;
+
 interface SourceProps {
   readonly file: FileName;
   readonly problems: readonly EditorProblem[];
@@ -69,6 +72,7 @@ export function Source({ file, problems, onSubmit, quietAt }: SourceProps) {
         onChange={(next) => drafts[file].edit(joinImages(next, splitImages(drafts[file].text).images))}
         onSubmit={onSubmit}
         language={lessonLanguage}
+        yamlParts={YAML_PARTS}
         extensions={extensions}
       />
     </div>
