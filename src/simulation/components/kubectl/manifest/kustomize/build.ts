@@ -1,4 +1,6 @@
+import { expandedSize } from '../../../../../yaml/expanded-size.ts';
 import { toYaml } from '../../../../../yaml/index.ts';
+import { limitMessage } from '../../../../apimachinery/limit-error.ts';
 import type { KubeObject } from '../../../../apimachinery/meta.ts';
 import { fail } from '../../errors.ts';
 import { nameHash } from '../name-hash.ts';
@@ -13,6 +15,10 @@ import { replaced } from './replacements.ts';
 import { idOf, idsOf, idText, type Resource } from './resource.ts';
 import { annotated, checkReplicas, withImages, withNamespace, withReplicas } from './transform.ts';
 
+/** Limits a build whose overlays include a base many times. A step is an object, or 500 characters of one. */
+const MAX_STEPS = 100_000;
+type Build = Workspace & { steps: number };
+
 /** Builds the manifest for a kustomization. Source: sigs.k8s.io/kustomize v5.5, for the fields of Kustomization. */
 export function kustomize(session: Workspace, folder: string): string {
   refuseRemote(folder);
@@ -22,8 +28,9 @@ export function kustomize(session: Workspace, folder: string): string {
     nameHash(
       session.context.skipsKustomizeFields ? object : { ...object, metadata: { name: '' }, immutable: undefined },
     );
-  const objects = renamed(resourcesOf(session, [folder], plan), ({ object, hashed }) =>
-    hashed ? `${object.metadata.name}-${hashOf(object)}` : object.metadata.name!,
+  const objects = renamed(
+    resourcesOf({ ...session, err: (line) => session.err(line), steps: 0 }, [folder], plan),
+    ({ object, hashed }) => (hashed ? `${object.metadata.name}-${hashOf(object)}` : object.metadata.name!),
   ).map(({ object }) => object);
   return (plan.sortOptions?.order === 'fifo' ? objects : objects.sort(byKind)).map(toYaml).join('---\n');
 }
@@ -33,7 +40,7 @@ type Folders = readonly string[];
 
 /** A component gets the resources that its parent has collected so far as `inherited`, and changes them too. */
 function resourcesOf(
-  session: Workspace,
+  session: Build,
   folders: Folders,
   plan: Kustomization,
   inherited: readonly Resource[] = [],
@@ -46,12 +53,15 @@ function resourcesOf(
     (sofar, path) => included(session, folders, path, sofar),
     withGenerated(session, folders[0], plan, found),
   );
-  return transformed(session, folders[0], plan, all);
+  const resources = transformed(session, folders[0], plan, all);
+  session.steps += 10 + resources.length + expandedSize(resources.map(({ object }) => object)) / 500;
+  if (session.steps > MAX_STEPS) fail(limitMessage('the kustomization is too large', `${MAX_STEPS} steps`));
+  return resources;
 }
 
 const accumulationError = (problem: string): never => fail(`accumulating resources: accumulation err='${problem}'`);
 
-function included(session: Workspace, folders: Folders, path: string, inherited?: readonly Resource[]) {
+function included(session: Build, folders: Folders, path: string, inherited?: readonly Resource[]) {
   refuseRemote(path);
   const folder = `${folders[0]}/${path}`;
   const whole = absolute(session, folder);
@@ -62,7 +72,7 @@ function included(session: Workspace, folders: Folders, path: string, inherited?
   return resourcesOf(session, [folder, ...folders], loadKustomization(session, folder), inherited);
 }
 
-function resourcesAt(session: Workspace, folders: Folders, path: string): readonly Resource[] {
+function resourcesAt(session: Build, folders: Folders, path: string): readonly Resource[] {
   const text = readBelow(session, folders[0], path);
   if (text === undefined) return included(session, folders, path);
   return documentsOf(text).flatMap((one) => {
