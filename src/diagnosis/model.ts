@@ -22,6 +22,8 @@ export interface Side {
   readonly label?: string | undefined;
   readonly path?: string | undefined;
   readonly line?: number | undefined;
+  /** Set if only `line` can locate it, because its field is written more than once. */
+  readonly isAtLine?: boolean;
 }
 
 /** `replace` changes a word inside a string, and so keeps a password beside it. `insert` adds items before an index. */

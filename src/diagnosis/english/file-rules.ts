@@ -35,6 +35,11 @@ export const fileRules = {
     title: 'Your files define the {{object}} more than once.',
     text: 'Only the last definition§1 runs.',
   },
+  repeatedKey: {
+    title: 'The key "{{name}}" is repeated in {{object}}.',
+    text: 'The last `{{name}}`§1 is kept, and the earlier one§2 is discarded with its value. Merge them into one.',
+    text_same: 'The last `{{name}}`§1 is kept, and the earlier one§2 is discarded. Both have the same value.',
+  },
   unexplained: {
     title: 'Requests to the {{object}} fail.',
     text: "Kubeglass didn't trace this to one field.",

@@ -1,7 +1,7 @@
 import type { ImportFile, ImportReply, ImportRequest } from './types.ts';
 import type { Job } from '../../../session/jobs/job.ts';
 import '../../../session/preload.ts';
-import { planImport, tryImport } from './index.ts';
+import { planImport, tryOrRefuse } from './index.ts';
 
 /** Reports the summary as soon as the files are read, and returns the result after the trial. */
 export const job: Job<ImportRequest, ImportReply, ImportReply> = ({ files, options }, report) => {
@@ -9,5 +9,6 @@ export const job: Job<ImportRequest, ImportReply, ImportReply> = ({ files, optio
   const plan = planImport(files, options, (texts) => (rendered = texts));
   if ('code' in plan) return { type: 'refused', refusal: plan };
   report({ type: 'planned', summary: plan.summary, session: plan.session, ...(rendered && { rendered }) });
-  return { type: 'imported', result: tryImport(plan) };
+  const result = tryOrRefuse(plan);
+  return 'code' in result ? { type: 'refused', refusal: result } : { type: 'imported', result };
 };

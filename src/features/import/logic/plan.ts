@@ -1,3 +1,4 @@
+import type { Container } from 'kubernetes-types/core/v1.d.ts';
 import type { SimulationCommand, StandInCommand } from '../../../protocol/commands/commands.ts';
 import { MAX_COMMAND_LENGTH } from '../../../protocol/sessions/excess.ts';
 import { freshSession, SETTLED_US } from '../../../protocol/sessions/fresh-session.ts';
@@ -16,7 +17,7 @@ import {
 import type { SessionFile } from '../../../protocol/sessions/session-file.ts';
 import { type NodeSpec, onVersion } from '../../../protocol/scenarios/topology.ts';
 import { compareStrings } from '../../../simulation/apimachinery/equality.ts';
-import { controllerOf, type KubeObject } from '../../../simulation/apimachinery/meta.ts';
+import type { KubeObject } from '../../../simulation/apimachinery/meta.ts';
 import { ZONE_LABEL } from '../../../simulation/apimachinery/well-known.ts';
 import { isKind, keyOf, nameOf } from '../../../simulation/cluster/commands/import-objects.ts';
 import { type Release, releaseOf } from '../../../simulation/versions/index.ts';
@@ -25,28 +26,31 @@ import { adaptToControllers, definitionsFor } from './app/controllers.ts';
 import { appSetup, type Setup, withUsers } from './app/plan.ts';
 import { withPlanned } from './app/stand-ins.ts';
 import { idOf } from './app/workloads.ts';
+import type { CheckedSummary } from './check/file-mistakes.ts';
 import { forCreation, simulatePodSpecs } from './clean.ts';
 import { isDumped } from './dump.ts';
 import { type Manifests, manifestsIn } from './files.ts';
+import { countPods, substitutedLength } from './growth.ts';
 import { nodesOfShape } from './node-pools.ts';
 import { takeNodes, topologyOf } from './nodes.ts';
 import { containersOf, Inventory, podSpecOf } from './objects.ts';
 import { inferOwners } from './owners.ts';
 import { readAsMeant } from './pasted.ts';
 import { addPlaceholders } from './placeholders.ts';
-import { type Found, KUBECONFIG_MESSAGE, readObjects } from './read.ts';
+import { expandedLength, type Found, KUBECONFIG_MESSAGE, readObjects } from './read.ts';
 import { keepRunning, placePods } from './running.ts';
 import { PLACEHOLDER } from './secret-copies.ts';
 import { replaceSecrets } from './secrets.ts';
 import { simulateStorage } from './storage.ts';
 import { versionFor } from './version.ts';
 import { secretHiderFor } from './user-files/hide-secrets.ts';
+import { repeatedKeyMistakes } from './user-files/repeated-keys.ts';
 import { UserFiles } from './user-files/user-files.ts';
 import { IS_LESSON, isLessonText } from '../../../protocol/teaching/lesson-text.ts';
 
 /** What an import will do. It holds no value of a Secret. */
 export interface ImportPlan {
-  readonly summary: ImportSummary;
+  readonly summary: CheckedSummary;
   /** Its playhead is an estimate of when the pods will have started, and an app's users have results. */
   readonly session: SessionFile;
   readonly startupSeconds: number;
@@ -83,8 +87,9 @@ export function planImport(
   const { files: texts, hasChart } = manifests;
   if (texts.length < given.length || texts.some((file) => !given.includes(file))) onRendered?.(texts);
   const files = options.asWritten ? texts.map((file) => readAsMeant(file, problems)) : texts;
+  if (expandedLength(files) > IMPORT_LIMITS.characters) return tooLarge('characters');
   const found = files.flatMap((file) => readObjects(file, problems));
-  if (found.length > 0) return planObjects(found, { ...manifests, files }, inventory, options);
+  if (found.length > 0) return planObjects(found, { ...manifests, files, given }, inventory, options);
   const isKubeconfig = problems.some(({ message }) => message === KUBECONFIG_MESSAGE);
   if (hasChart || isKubeconfig) return { code: hasChart ? 'helm-chart' : 'kubeconfig', problems };
   const causes = given.flatMap(wrongFile);
@@ -124,17 +129,19 @@ function takeObjects(
 
 function planObjects(
   found: readonly Found[],
-  { files, kustomizations, otherFiles }: Manifests,
+  { files, given, kustomizations, otherFiles }: Manifests & { readonly given: readonly ImportFile[] },
   inventory: Inventory,
   options: ImportOptions,
 ): ImportPlan | ImportRefusal {
   const version = versionFor(found);
   const { written, asApp } = takeObjects(found, files, inventory, options);
+  if (containersIn(inventory.objects).some((one) => substitutedLength(one) > MAX_COMMAND_LENGTH))
+    return tooLarge('characters');
   const ownNodes = takeNodes(inventory);
   const areOwnNodes = ownNodes.length > 0 && !options.shape;
   if ((options.shape?.nodes ?? ownNodes.length) > IMPORT_LIMITS.nodes) return tooLarge('nodes');
   const nodes = complete(inventory, areOwnNodes ? ownNodes : [], options.shape ?? DEFAULT_SHAPE, written);
-  const pods = countPods(inventory, nodes.length);
+  const pods = countPods(inventory, nodes.length, areOwnNodes);
   if (pods > IMPORT_LIMITS.pods) return tooLarge('pods');
   const { objects, added, limitations, problems } = inventory;
   const manifest = written?.serialize(objects.map(forCreation)) ?? serialize(objects.map(forCreation));
@@ -164,6 +171,7 @@ function planObjects(
     summary: {
       ...(setup.app && { app: setup.app }),
       ...(written && { written: written.summary }),
+      ...((options.asWritten ?? options.runsApp) && { repeatedKeys: repeatedKeyMistakes(files, given) }),
       found: countKinds(found),
       ...(ownNodes.length > 0 ? { cluster } : {}),
       ...version,
@@ -233,30 +241,10 @@ function excessBeforeParsing(files: readonly ImportFile[]): ImportRefusal | unde
   const count = (pattern: RegExp): number =>
     files.reduce((sum, { text }) => sum + (text.match(pattern)?.length ?? 0), 0);
   if (files.reduce((sum, { text }) => sum + text.length, 0) > IMPORT_LIMITS.characters) return tooLarge('characters');
+  if (expandedLength(files) > IMPORT_LIMITS.characters) return tooLarge('characters');
   if (files.length > 1) return undefined;
   if (count(/^(?: {2})?kind: Node\r?$/gm) > IMPORT_LIMITS.nodes) return tooLarge('nodes');
   return count(/^ {2,4}phase: Running\r?$/gm) > IMPORT_LIMITS.pods ? tooLarge('pods') : undefined;
-}
-
-/** The pods that exist or that the workloads ask for, whichever is more. */
-function countPods(inventory: Inventory, nodes: number): number {
-  const wanted = (object: KubeObject): number => {
-    const { kind, spec } = object;
-    if (kind === 'DaemonSet') return object.status?.desiredNumberScheduled ?? nodes;
-    return controllerOf(object)?.kind === 'Deployment' ? 0 : Math.max(0, spec?.replicas ?? spec?.parallelism ?? 1);
-  };
-  const workloads = inventory.ofKind(
-    'Deployment',
-    'ReplicaSet',
-    'StatefulSet',
-    'DaemonSet',
-    'ReplicationController',
-    'Job',
-  );
-  return Math.max(
-    inventory.ofKind('Pod').length,
-    workloads.reduce((sum, object) => sum + wanted(object), 0),
-  );
 }
 
 function serialize(objects: readonly KubeObject[]): string {
@@ -278,7 +266,8 @@ function countKinds(found: readonly Found[]): ImportSummary['found'] {
     .sort((a, b) => b.count - a.count || compareStrings(a.kind, b.kind));
 }
 
-function imagesOf(objects: readonly KubeObject[]): string[] {
-  const containers = objects.flatMap((object) => containersOf(podSpecOf(object) ?? { containers: [] }));
-  return [...new Set(containers.flatMap(({ image }) => (image ? [image] : [])))].sort(compareStrings);
-}
+const containersIn = (objects: readonly KubeObject[]): Container[] =>
+  objects.flatMap((object) => containersOf(podSpecOf(object) ?? { containers: [] }));
+
+const imagesOf = (objects: readonly KubeObject[]): string[] =>
+  [...new Set(containersIn(objects).flatMap(({ image }) => (image ? [image] : [])))].sort(compareStrings);

@@ -9,6 +9,7 @@ import {
   pasteMistakeAt,
   splitDocuments,
 } from '../../../yaml/index.ts';
+import { expandedSize } from '../../../yaml/expanded-size.ts';
 import { hintFor, syntaxMessage } from './hints.ts';
 
 /** An object with its file and line. Items of a list have no line. */
@@ -79,6 +80,13 @@ export function decodeAll(source: string): Decoded[] {
   const json = /^\s*\{\s*"/.test(text) && !/^---/m.test(text);
   return json ? decodeManifest(text) : splitDocuments(text).flatMap(splitJoined).map(decodeYaml);
 }
+
+/** The length of some files in characters, as if their aliases were written out. */
+export const expandedLength = (files: readonly ImportFile[]): number =>
+  files.reduce((sum, { text }) => {
+    const documents = /(?<![\w&])&[\w-]/.test(text) && /\*[\w-]/.test(text) ? decodeAll(text) : [];
+    return sum + Math.max(text.length, expandedSize(documents.map((one) => 'value' in one && one.value)));
+  }, 0);
 
 /** `cat *.yaml` and `>>` join objects without `---`. YAML would keep only the last, so a repeated key starts a new one. */
 function splitJoined(document: DocumentText): DocumentText[] {

@@ -9,7 +9,7 @@ import { SECOND_US } from '../../../protocol/time.ts';
 import { filesOf } from './check/file-mistakes.ts';
 import { findingsIn } from './check/findings.ts';
 import { verdictOf } from './check/verdict.ts';
-import type { ImportProblem, ImportResult } from './types.ts';
+import { IMPORT_LIMITS, type ImportProblem, type ImportRefusal, type ImportResult } from './types.ts';
 import { type HeadlessCluster, isPodReady, type KubeObject, type PodObject, settle } from '../../../session/index.ts';
 import { keyOf, nameOf } from '../../../simulation/cluster/commands/import-objects.ts';
 import { outcomeOf, TrialCluster, waitForCrashes } from './app/outcome.ts';
@@ -24,6 +24,10 @@ import { fieldIn } from './user-files/rejections.ts';
 const MAX_SECONDS = 900;
 /** How long nothing may change before the cluster counts as settled, depending on what it could still wait for. */
 const QUIET_SECONDS = { ready: 2, pending: 10, autoscaler: 20, starting: 60, hook: 600 } as const;
+
+/** Autoscalers and Jobs add pods as they run. The margin is for add-ons, and for a dump's CronJobs. */
+const MAX_PODS = 1.1 * IMPORT_LIMITS.pods;
+class TooManyPods extends Error {}
 
 const WATCHED = [
   'pods',
@@ -46,6 +50,16 @@ export function tryImport(plan: ImportPlan): ImportResult {
   // A stand-in for a database can't answer a simulated client, which would then be blamed.
   const known = new Set(result.mistakes!.map(idOf));
   return second.mistakes!.some((one) => one.rule === 'unexplained' && !known.has(idOf(one))) ? result : second;
+}
+
+/** Like `tryImport`, but a run that grows beyond the limit on pods is refused instead of throwing. */
+export function tryOrRefuse(plan: ImportPlan): ImportResult | ImportRefusal {
+  try {
+    return tryImport(plan);
+  } catch (error) {
+    if (error instanceof TooManyPods) return { code: 'too-large', limit: 'pods' };
+    throw error;
+  }
 }
 
 interface Trial {
@@ -126,6 +140,8 @@ function waitForPods(cluster: HeadlessCluster, startupSeconds: number): void {
     limitUs: MAX_SECONDS * SECOND_US,
     quietUs: QUIET_SECONDS.ready * SECOND_US,
     lastChangeUs() {
+      if (cluster.pods().length > MAX_PODS)
+        throw new TooManyPods(`the cluster has more than ${IMPORT_LIMITS.pods} pods`);
       const latest = WATCHED.flatMap((resource) => cluster.objects(resource)).reduce(
         (most, { metadata }) => Math.max(most, Number(metadata.resourceVersion)),
         0,

@@ -77,9 +77,16 @@ function stillHolds({ rule, sides: [{ object, field = [], value }] }: Mistake, c
   return !isPulled && valueAt(cluster.get(object!.kind, object!.namespace, object!.name), field) === value;
 }
 
+/** A dump has repeated keys too, so they aren't part of `written`. */
+export type CheckedSummary = ImportSummary & { readonly repeatedKeys?: readonly Mistake[] };
+
 /** The rejections, and the mistakes that the running cluster can't show. */
-export const fileMistakes = ({ problems, written, app }: ImportSummary, cluster: Cluster): Mistake[] => [
+export const fileMistakes = (
+  { problems, written, app, repeatedKeys = [] }: CheckedSummary,
+  cluster: Cluster,
+): Mistake[] => [
   ...rejectionsIn(problems),
+  ...repeatedKeys,
   ...[...(written?.mistakes ?? []), ...(app?.secretMistakes ?? [])]
     .filter((one) => stillHolds(one, cluster))
     .map((one): Mistake => (one.rule.startsWith('image') ? { ...one, causes: ['image'] } : one)),

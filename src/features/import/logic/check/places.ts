@@ -34,9 +34,11 @@ export interface Location {
 export function locationOf(outline: readonly OutlineEntry[], side: Side): Location | undefined {
   const { object, field, value, path, line } = side;
   const entry = object && (field ?? !line) ? findEntry(outline, object, side) : undefined;
-  if (!entry) return path && line ? { path, line } : undefined;
+  if (!entry || (side.isAtLine && entry.path !== path)) return path && line ? { path, line } : undefined;
   const written = writtenField(entry, field);
-  const position = (value && entry.positionOf(written, value)) || { line: entry.lineOf(written) };
+  const position = (value && entry.positionOf(written, value)) || {
+    line: side.isAtLine ? line! : entry.lineOf(written),
+  };
   const template = /^# Source: (\S+)/m.exec(entry.document.text)?.[1];
   return { path: entry.path, template, ...position, ...(!field && { lastLine: entry.lastLine }) };
 }

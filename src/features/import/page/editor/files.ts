@@ -8,6 +8,7 @@ import type { FileSource } from '../../../../app/ui/dropped-files.ts';
 import { memoized } from '../../../../protocol/collections.ts';
 import { excessOf } from '../../../../protocol/index.ts';
 import { fnv1a32 } from '../../../../simulation/apimachinery/hash.ts';
+import { expandedLength } from '../../logic/read.ts';
 import { type ImportFile, isRendered } from '../../logic/types.ts';
 import { type OutlineEntry, outlineOf } from '../../logic/user-files/outline.ts';
 import { type StorableFile, storableFiles } from '../../logic/user-files/storable.ts';
@@ -48,7 +49,7 @@ const outlineOfFile = memoized((file: ImportFile) => (isShowable(file) ? outline
 export const outlineOfAll = memoized((files: readonly ImportFile[]): OutlineEntry[] => files.flatMap(outlineOfFile));
 
 const isLarge = (files: readonly ImportFile[]): boolean =>
-  !files.every(isShowable) || files.reduce((sum, { text }) => sum + text.length, 0) > MAX_SHOWN_LENGTH;
+  !files.every(isShowable) || expandedLength(files) > MAX_SHOWN_LENGTH;
 
 /** The files without Secret values. Undefined if they're too large, or are invalid and may hold a Secret. */
 export const withoutSecrets = memoized((files: readonly ImportFile[]) =>

@@ -34,6 +34,11 @@ export const fileRules = {
     title: '파일에 {{object}} 정의가 여러 개 있습니다.',
     text: '마지막 정의만§1 실행됩니다.',
   },
+  repeatedKey: {
+    title: '{{object}}에 "{{name}}" 키가 중복되어 있습니다.',
+    text: '마지막 `{{name}}` 키만§1 남고 앞의 키는§2 값과 함께 버려집니다. 하나로 합치세요.',
+    text_same: '마지막 `{{name}}` 키만§1 남고 앞의 키는§2 버려집니다. 두 값은 같습니다.',
+  },
   unexplained: {
     title: '{{object}}에 보낸 요청이 실패합니다.',
     text: 'Kubeglass가 원인이 되는 필드를 찾지 못했습니다.',
