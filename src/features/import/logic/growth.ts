@@ -2,10 +2,13 @@
 import type { Container } from 'kubernetes-types/core/v1.d.ts';
 import { controllerOf, type KubeObject } from '../../../simulation/apimachinery/meta.ts';
 import { keyOf, nameOf } from '../../../simulation/cluster/commands/import-objects.ts';
+import { expandedSize } from '../../../yaml/expanded-size.ts';
 import { containersOf, type Inventory, podSpecOf } from './objects.ts';
 
 /** A pod with more containers and claims than this counts as several. */
 const PARTS_PER_POD = 4;
+/** This many characters of a pod's spec count as another container. */
+const PART_LENGTH = 50_000;
 
 function podsWantedBy(object: KubeObject, nodes: number, areOwnNodes: boolean): number {
   const { kind, spec, status } = object;
@@ -27,7 +30,8 @@ export function countPods(inventory: Inventory, nodes: number, areOwnNodes = fal
     // An autoscaler leaves a workload with no replicas alone.
     const pods = own && Math.max(own, minimums.get(keyOf(nameOf(object))) ?? 0);
     wanted += pods;
-    parts += pods * (containersOf(podSpecOf(object)!).length + (object.spec.volumeClaimTemplates?.length ?? 0));
+    const [spec, claims] = [podSpecOf(object)!, object.spec.volumeClaimTemplates ?? []];
+    parts += pods * (containersOf(spec).length + claims.length + Math.floor(expandedSize(spec) / PART_LENGTH));
   }
   return Math.max(inventory.ofKind('Pod').length, wanted, Math.floor(parts / PARTS_PER_POD));
 }

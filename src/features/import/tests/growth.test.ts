@@ -76,6 +76,7 @@ test.each<[string, Files, number?]>([
   ["a CronJob's parallelism", cronJob],
   ["a Job's parallelism", job('[date]', 'parallelism: 5000')],
   ['DaemonSets that were exported from a smaller cluster', joined(...times(21, daemonSet)), 100],
+  ['a large pod template', workload('Deployment', 'replicas: 2000', deployment(`args: [${long.repeat(9)}]`))],
   ['claim templates', workload('StatefulSet', `replicas: 100\n  volumeClaimTemplates: [${times(100, claim).join()}]`)],
   [
     "a kustomization's replicas",
