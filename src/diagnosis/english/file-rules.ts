@@ -83,6 +83,7 @@ export const hints = {
   fence: 'This line is a Markdown code fence, so kubectl refuses the file. Keep only the YAML between the fences.',
   heredoc: 'This line is a shell command, so kubectl refuses the file. Keep only the YAML inside its heredoc.',
   indented: 'The whole text is indented, so kubectl refuses it. Move it left until `apiVersion` starts its line.',
+  array: 'kubectl refuses an array of objects. Put them under `items`, beside `apiVersion: v1` and `kind: List`.',
   dash: 'This line has `{{detail}}` instead of `---`, so kubectl refuses the file. Type three hyphens.',
   syntax: 'Check the indentation, colons and quotes on this line and on the lines above it.',
   backend: 'Replace `serviceName` and `servicePort` with `service: {name: NAME, port: {number: PORT}}`.',

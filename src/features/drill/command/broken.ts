@@ -2,7 +2,7 @@ import type { Mistake } from '../../../diagnosis/model.ts';
 import { findingLines, findingOf } from '../../import/command/check-report.ts';
 import { plain } from '../../import/command/text.ts';
 import { isNote } from '../../import/logic/check/file-mistakes.ts';
-import { planImport, tryImport } from '../../import/logic/index.ts';
+import { runImport } from '../../import/logic/index.ts';
 import type { ImportFile, ImportOptions, ImportProblem, ImportResult } from '../../import/logic/types.ts';
 import { outlineOf } from '../../import/logic/user-files/outline.ts';
 import { sayInEnglish as say } from '../logic/english.ts';
@@ -33,9 +33,8 @@ function isBreaking({ rule, symptom, variant, assumes }: Mistake, { requests }: 
 /** Runs the files as `check` does, and returns the findings that show a broken app. */
 export function checkFailures(given: readonly ImportFile[], options: ImportOptions): Broken[] {
   let files = given;
-  const plan = planImport(given, { ...options, asWritten: true, runsApp: true }, (rendered) => (files = rendered));
-  if ('code' in plan) return [];
-  const result = tryImport(plan);
+  const result = runImport(given, { ...options, asWritten: true, runsApp: true }, (read) => (files = read.files));
+  if ('code' in result) return [];
   const breaking = result.mistakes!.filter((one) => isBreaking(one, result));
   const outline = breaking.length > 0 ? files.flatMap(outlineOf) : [];
   return breaking.map((mistake) => {

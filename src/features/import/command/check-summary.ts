@@ -129,7 +129,7 @@ function verdictSentences(report: Report, isVerbose: boolean): string[] {
   return present(
     unchosen.length > 0 && `Not checked: ${listOf(unchosen)}.`,
     !isClean && `${plural(failures, 'certain failure')} and ${plural(suspected, 'suspected mistake')}.`,
-    unreadable.length > 0 && `Couldn't build ${unreadable.join(', ')}.`,
+    unreadable.length > 0 && `Couldn't run ${unreadable.join(', ')}.`,
     result === 'passed' && isClean && `No mistakes found${assumptionsOf(runs, isVerbose)}.`,
     result === 'passed' && !isClean && 'To fail on suspected mistakes too, use --strict.',
     ...doubts,

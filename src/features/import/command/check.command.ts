@@ -3,9 +3,9 @@ import type { Command } from '../../../hosts/node/command.ts';
 import { print, printJson } from '../../../hosts/node/print.ts';
 import '../../../session/preload.ts';
 import { testAllFixes } from '../logic/check/joint-runs.ts';
-import { manifestsIn } from '../logic/files.ts';
-import { planImport, runImport, tryImport } from '../logic/index.ts';
-import type { ImportFile, ImportOptions, ImportRefusal } from '../logic/types.ts';
+import type { Manifests } from '../logic/files.ts';
+import { runImport } from '../logic/index.ts';
+import type { ImportFile, ImportOptions, ImportResult } from '../logic/types.ts';
 import { outlineOf } from '../logic/user-files/outline.ts';
 import { findingOf, noteOf } from './check-report.ts';
 import { jsonOf, type Report, reportLines, resultOf, type Run } from './check-summary.ts';
@@ -29,20 +29,16 @@ function parse(argv: readonly string[]) {
 
 const showTested = (done: number, total: number): void => showProgress(`Testing fixes: ${done} of ${total} done…`);
 
-/** Runs the files with the kustomization in the options, if they have one. */
-function runOnce(given: readonly ImportFile[], options: ImportOptions, testsFixes: boolean): Run | ImportRefusal {
-  const { kustomization } = options;
-  showProgress(kustomization ? `Running ${kustomization}…` : 'Running…');
-  let files = given;
-  const plan = planImport(given, options, (rendered) => (files = rendered));
-  if ('code' in plan) return plan;
-  const result = tryImport(plan);
-  const { mistakes = [], notes = [] } = result;
+function runOf(
+  result: ImportResult,
+  { files, kustomization }: Manifests,
+  options: ImportOptions,
+  testsFixes: boolean,
+): Run {
+  const { mistakes = [], notes = [], summary } = result;
   const outline = mistakes.length + notes.length > 0 ? files.flatMap(outlineOf) : [];
-  const results =
-    testsFixes && plan.summary.written
-      ? testAllFixes(files, result, (copy) => runImport(copy, options), showTested)
-      : new Map();
+  const run = (copy: readonly ImportFile[]): ReturnType<typeof runImport> => runImport(copy, options);
+  const results = testsFixes && summary.written ? testAllFixes(files, result, run, showTested) : new Map();
   const findings = mistakes.map((mistake) => findingOf(mistake, results, outline));
   return { kustomization, findings, notes: notes.map((note) => noteOf(note, outline)), result };
 }
@@ -52,27 +48,28 @@ async function check({ values, paths, options }: ReturnType<typeof parse>): Prom
   const onSkipped = (path: string): void => void unread.push({ path, text: '' });
   const given = await readInputs(paths, options.kustomization !== undefined, onSkipped).catch((error: Error) => error);
   if (given instanceof Error) return fail([given.message]);
-  const { kustomizations } = manifestsIn(given, options, []);
-  const error = kustomizationError({ kustomizations }, options);
-  if (error) return fail([error]);
-  const chosen =
-    options.kustomization !== undefined || kustomizations.length === 0 ? [options.kustomization] : kustomizations;
-  const [runs, unreadable, used]: [Run[], string[], Set<ImportFile>] = [[], [], new Set()];
-  for (const kustomization of chosen) {
-    const own = { ...options, ...(kustomization && { kustomization }) };
-    for (const file of manifestsIn(given, own, []).used) used.add(file);
-    const run = runOnce(given, own, !values['no-fixes']);
-    if (!('code' in run)) runs.push(run);
-    else if (kustomization === undefined)
-      return fail([...refusalLines(run, 'check'), ...skippedLines(skippedFilesOf(unread), false)]);
+  const [runs, unreadable, read]: [Run[], string[], Manifests[]] = [[], [], []];
+  // The first import finds the other kustomizations, which the loop then visits too.
+  const queue: ImportOptions[] = [options];
+  for (const own of queue) {
+    showProgress(own.kustomization ? `Running ${own.kustomization}…` : 'Running…');
+    const result = runImport(given, own, (manifests) => read.push(manifests));
+    const { kustomization, kustomizations = [] } = read.at(-1) ?? {};
+    const error = read.length > 0 && kustomizationError({ kustomizations }, own);
+    if (error) return fail([error]);
+    if (!own.kustomization) queue.push(...kustomizations.slice(1).map((one) => ({ ...own, kustomization: one })));
+    if (!('code' in result)) runs.push(runOf(result, read.at(-1)!, own, !values['no-fixes']));
     else {
-      fail(refusalLines(run, 'check').map((line, index) => (index === 0 ? `${kustomization}: ${line}` : line)));
-      unreadable.push(kustomization);
+      const [first, ...more] = refusalLines(result, 'check');
+      if (queue.length === 1) return fail([first!, ...more, ...skippedLines(skippedFilesOf(unread), false)]);
+      fail([`${kustomization}: ${first}`, ...more]);
+      unreadable.push(kustomization!);
     }
   }
   if (runs.length === 0) return 2;
+  const used = new Set(read.flatMap((manifests) => manifests.used));
   const skippedFiles = skippedFilesOf([...unread, ...given.filter((file) => !used.has(file))]);
-  const unchosen = kustomizations.filter((one) => !chosen.includes(one));
+  const unchosen = read[0]!.kustomizations.filter((one) => !read.some(({ kustomization }) => kustomization === one));
   const report: Report = { runs, unreadable, unchosen, skippedFiles, options, isStrict: values.strict ?? false };
   showProgress('');
   if (values.json) printJson(jsonOf(report));

@@ -17,6 +17,8 @@ export interface Manifests {
   /** The texts to read objects from. */
   readonly files: readonly ImportFile[];
   readonly kustomizations: readonly string[];
+  /** The one of those that was built. */
+  readonly kustomization: string | undefined;
   readonly otherFiles: NonNullable<ImportSummary['otherFiles']>;
   readonly hasChart: boolean;
   /** The given files that those texts came from. */
@@ -77,6 +79,7 @@ export function manifestsIn(
   return {
     files: [...loose.filter(isWanted), ...built, ...rendered],
     kustomizations,
+    kustomization: folder,
     otherFiles,
     hasChart: charts.length > 0,
     used,

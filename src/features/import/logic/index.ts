@@ -1,11 +1,11 @@
-import type { ImportFile, ImportOptions, ImportRefusal, ImportResult } from './types.ts';
+import type { ImportRefusal, ImportResult } from './types.ts';
 import { planImport } from './plan.ts';
-import { tryImport, tryOrRefuse } from './trial.ts';
+import { tryImport } from './trial.ts';
 
-export { planImport, tryImport, tryOrRefuse };
+export { planImport, tryImport };
 
 /** Plans an import and tries it. Every lazy module must be loaded first, as `preload.ts` does. */
-export function runImport(files: readonly ImportFile[], options: ImportOptions = {}): ImportResult | ImportRefusal {
-  const plan = planImport(files, options);
-  return 'code' in plan ? plan : tryOrRefuse(plan);
+export function runImport(...input: Parameters<typeof planImport>): ImportResult | ImportRefusal {
+  const plan = planImport(...input);
+  return 'code' in plan ? plan : tryImport(plan);
 }

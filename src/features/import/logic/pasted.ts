@@ -23,8 +23,6 @@ const YAML_PARENT = /^[ \t>]*(- +)?"?(apiVersion|kind|metadata|data|stringData|s
 const DASHES = /^(?:--|-*[\u2010-\u2015\u2212][-\u2010-\u2015\u2212]*)(?=[ \t]*(?: #.*)?$)/gm;
 /** A document that starts with a list of maps. */
 const ARRAY = /^(?:[ \t]*(?:#.*)?\n)*\s*(?:\[\s*\{|-\s+[{"\w])/;
-const ARRAY_MESSAGE =
-  'kubectl refuses an array of objects. Put them under `items`, beside `apiVersion: v1` and `kind: List`.';
 const CR_NOTE = 'kubectl reads only the first document of such a file, so save it with LF line ends.';
 
 const marginOf = (line: string): string => /^[ \t>]*/.exec(line)![0];
@@ -91,7 +89,7 @@ export function readAsMeant({ path, text: written }: ImportFile, problems: Rejec
     void problems.push({ path, line: at, message: hints[code].replace('{{detail}}', detail), hint: { code, detail } });
   if (wrapping) report(wrapping, line);
   for (const { text: own, firstLine } of splitDocuments(text))
-    if (ARRAY.test(own) && OBJECT_FIELD.test(own)) problems.push({ path, line: firstLine, message: ARRAY_MESSAGE });
+    if (ARRAY.test(own) && OBJECT_FIELD.test(own)) report('array', firstLine);
   const [dash] = text.matchAll(DASHES);
   if (dash) report('dash', text.slice(0, dash.index).split('\n').length, dash[0]);
   if (/\S\r+---\r+[^\r\n]/.test(written))

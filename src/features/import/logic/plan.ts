@@ -26,7 +26,6 @@ import { adaptToControllers, definitionsFor } from './app/controllers.ts';
 import { appSetup, type Setup, withUsers } from './app/plan.ts';
 import { withPlanned } from './app/stand-ins.ts';
 import { idOf } from './app/workloads.ts';
-import type { CheckedSummary } from './check/file-mistakes.ts';
 import { forCreation, simulatePodSpecs } from './clean.ts';
 import { isDumped } from './dump.ts';
 import { type Manifests, manifestsIn } from './files.ts';
@@ -50,7 +49,7 @@ import { IS_LESSON, isLessonText } from '../../../protocol/teaching/lesson-text.
 
 /** What an import will do. It holds no value of a Secret. */
 export interface ImportPlan {
-  readonly summary: CheckedSummary;
+  readonly summary: ImportSummary;
   /** Its playhead is an estimate of when the pods will have started, and an app's users have results. */
   readonly session: SessionFile;
   readonly startupSeconds: number;
@@ -72,12 +71,12 @@ const tooLarge = (limit: keyof typeof IMPORT_LIMITS): ImportRefusal => ({ code: 
 
 /**
  * Reads files and decides what to create. It runs no simulation, and bad input is a value, never an exception. Every
- * lazy module must be loaded. If a chart or a kustomization is rendered, `onRendered` gets all the texts that are read.
+ * lazy module must be loaded. `onRead` gets the manifests, unless the files are too large to read.
  */
 export function planImport(
   given: readonly ImportFile[],
   options: ImportOptions = {},
-  onRendered?: (files: readonly ImportFile[]) => void,
+  onRead?: (manifests: Manifests) => void,
 ): ImportPlan | ImportRefusal {
   const excess = excessBeforeParsing(given);
   if (excess) return excess;
@@ -85,11 +84,11 @@ export function planImport(
   const { problems } = inventory;
   const manifests = manifestsIn(given, options, problems);
   const { files: texts, hasChart } = manifests;
-  if (texts.length < given.length || texts.some((file) => !given.includes(file))) onRendered?.(texts);
+  onRead?.(manifests);
   const files = options.asWritten ? texts.map((file) => readAsMeant(file, problems)) : texts;
   if (expandedLength(files) > IMPORT_LIMITS.characters) return tooLarge('characters');
   const found = files.flatMap((file) => readObjects(file, problems));
-  if (found.length > 0) return planObjects(found, { ...manifests, files, given }, inventory, options);
+  if (found.length > 0) return planObjects(found, { ...manifests, files }, inventory, options);
   const isKubeconfig = problems.some(({ message }) => message === KUBECONFIG_MESSAGE);
   if (hasChart || isKubeconfig) return { code: hasChart ? 'helm-chart' : 'kubeconfig', problems };
   const causes = given.flatMap(wrongFile);
@@ -129,7 +128,7 @@ function takeObjects(
 
 function planObjects(
   found: readonly Found[],
-  { files, given, kustomizations, otherFiles }: Manifests & { readonly given: readonly ImportFile[] },
+  { files, used, kustomizations, otherFiles }: Manifests,
   inventory: Inventory,
   options: ImportOptions,
 ): ImportPlan | ImportRefusal {
@@ -171,7 +170,7 @@ function planObjects(
     summary: {
       ...(setup.app && { app: setup.app }),
       ...(written && { written: written.summary }),
-      ...((options.asWritten ?? options.runsApp) && { repeatedKeys: repeatedKeyMistakes(files, given) }),
+      ...((options.asWritten ?? options.runsApp) && { repeatedKeys: repeatedKeyMistakes(files, used) }),
       found: countKinds(found),
       ...(ownNodes.length > 0 ? { cluster } : {}),
       ...version,

@@ -84,7 +84,10 @@ export function decodeAll(source: string): Decoded[] {
 /** The length of some files in characters, as if their aliases were written out. */
 export const expandedLength = (files: readonly ImportFile[]): number =>
   files.reduce((sum, { text }) => {
-    const documents = /(?<![\w&])&[\w-]/.test(text) && /\*[\w-]/.test(text) ? decodeAll(text) : [];
+    const anchors = new Set(text.match(/&[\w-]+/g));
+    const documents = text.match(/\*[\w-]+/g)?.some((alias) => anchors.has(`&${alias.slice(1)}`))
+      ? decodeAll(text)
+      : [];
     return sum + Math.max(text.length, expandedSize(documents.map((one) => 'value' in one && one.value)));
   }, 0);
 
@@ -115,7 +118,8 @@ function itemsOf(value: unknown): unknown[] {
     return [value];
   const { apiVersion, kind, items } = value;
   const type = kind === 'List' ? {} : { apiVersion, kind: kind.slice(0, -'List'.length) };
-  return Array.isArray(items) ? items.flatMap((item) => itemsOf(isMap(item) ? { ...type, ...item } : item)) : [];
+  if (!Array.isArray(items)) return items === null ? [] : [value];
+  return items.flatMap((item) => itemsOf(isMap(item) ? { ...type, ...item } : item));
 }
 
 const hasKind = (value: unknown): boolean => isMap(value) && typeof value.kind === 'string';
@@ -123,6 +127,8 @@ const hasKind = (value: unknown): boolean => isMap(value) && typeof value.kind =
 function problemWith(value: unknown): string | undefined {
   if (!isMap(value) || typeof value.apiVersion !== 'string' || typeof value.kind !== 'string')
     return 'This is not a Kubernetes object: it needs apiVersion and kind.';
+  if (value.kind.endsWith('List') && 'items' in value)
+    return 'Its `items` must be a list. Start each item with a dash.';
   if (value.kind === 'Config' && value.apiVersion === 'v1') return KUBECONFIG_MESSAGE;
   const { name, generateName, namespace } = isMap(value.metadata) ? value.metadata : ({} as Record<string, unknown>);
   if (typeof (name ?? generateName) !== 'string') return `This ${value.kind} needs a string in metadata.name.`;

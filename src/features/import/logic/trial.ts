@@ -40,22 +40,18 @@ const WATCHED = [
 
 /**
  * Runs a planned import until its pods have started or stopped changing. If a simulated image stops at something that
- * the real one can do, the import runs again with a stand-in for it. Every lazy module must be loaded.
+ * the real one can do, the import runs again with a stand-in for it. A run that grows beyond the limit on pods is
+ * refused. Every lazy module must be loaded.
  */
-export function tryImport(plan: ImportPlan): ImportResult {
-  const { result, checked } = runTrial(plan);
-  const unsupported = checked && plan.summary.app ? unsupportedImages(checked) : [];
-  if (unsupported.length === 0) return result;
-  const { result: second } = runTrial(withStandIns(plan, unsupported));
-  // A stand-in for a database can't answer a simulated client, which would then be blamed.
-  const known = new Set(result.mistakes!.map(idOf));
-  return second.mistakes!.some((one) => one.rule === 'unexplained' && !known.has(idOf(one))) ? result : second;
-}
-
-/** Like `tryImport`, but a run that grows beyond the limit on pods is refused instead of throwing. */
-export function tryOrRefuse(plan: ImportPlan): ImportResult | ImportRefusal {
+export function tryImport(plan: ImportPlan): ImportResult | ImportRefusal {
   try {
-    return tryImport(plan);
+    const { result, checked } = runTrial(plan);
+    const unsupported = checked && plan.summary.app ? unsupportedImages(checked) : [];
+    if (unsupported.length === 0) return result;
+    const { result: second } = runTrial(withStandIns(plan, unsupported));
+    // A stand-in for a database can't answer a simulated client, which would then be blamed.
+    const known = new Set(result.mistakes!.map(idOf));
+    return second.mistakes!.some((one) => one.rule === 'unexplained' && !known.has(idOf(one))) ? result : second;
   } catch (error) {
     if (error instanceof TooManyPods) return { code: 'too-large', limit: 'pods' };
     throw error;
@@ -140,8 +136,7 @@ function waitForPods(cluster: HeadlessCluster, startupSeconds: number): void {
     limitUs: MAX_SECONDS * SECOND_US,
     quietUs: QUIET_SECONDS.ready * SECOND_US,
     lastChangeUs() {
-      if (cluster.pods().length > MAX_PODS)
-        throw new TooManyPods(`the cluster has more than ${IMPORT_LIMITS.pods} pods`);
+      if (cluster.pods().length > MAX_PODS) throw new TooManyPods();
       const latest = WATCHED.flatMap((resource) => cluster.objects(resource)).reduce(
         (most, { metadata }) => Math.max(most, Number(metadata.resourceVersion)),
         0,

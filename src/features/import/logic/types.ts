@@ -180,7 +180,7 @@ export interface AppSummary {
   readonly adaptations: readonly Adaptation[];
 }
 
-export type PasteCode = 'fence' | 'heredoc' | 'indented' | 'dash';
+export type PasteCode = 'fence' | 'heredoc' | 'indented' | 'dash' | 'array';
 
 /** What to do about a rejection. `detail` is the right name, parent or version, and never one of the file's values. */
 export interface Hint {
@@ -245,6 +245,8 @@ export interface Verdict {
 export interface ImportSummary {
   /** Set once a trial has looked for mistakes. */
   readonly verdict?: Verdict;
+  /** Set if the trial looks for mistakes. A dump can have these too. */
+  readonly repeatedKeys?: readonly Mistake[];
   /** Set if the files run as written. */
   readonly written?: UserFilesSummary;
   /** Set if the files run as an app. */

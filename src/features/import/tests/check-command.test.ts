@@ -95,6 +95,11 @@ test('unreadable input exits with 2, even beside readable input', async () => {
   });
 });
 
+const systemPod = core(
+  'Pod',
+  'proxy, namespace: kube-system',
+  'spec: {containers: [{name: a, image: a}]}\nstatus: {phase: Running, conditions: [{type: Ready, status: "True"}]}',
+);
 const node = core('Node', 'node-a', 'status: {capacity: {cpu: 4, memory: 8Gi, pods: 110}}');
 
 test('a dump is checked as a copy of its cluster', async () => {
@@ -143,7 +148,7 @@ test("a server's last log lines have its shutdown once, and the finding names th
 });
 
 test.each([
-  ['a dump', joined(deployment('resources: {requests: {cpu: 64}}'), node), [], 'resources'],
+  ['a dump', joined(deployment('resources: {requests: {cpu: 64}}'), systemPod), [], 'resources'],
   ['a large cluster', deployment('command: ["false"]', '', 'busybox'), ['--nodes', '61'], 'crashLoop'],
 ])('%s gets causes too, although no observer sends its pods', async (_, text, flags, cause) => {
   const { out } = await check(write('large.yaml', text), '--json', ...flags);

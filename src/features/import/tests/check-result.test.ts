@@ -87,7 +87,7 @@ test('a failure outranks a doubt, and so does a suspected mistake with --strict'
 });
 
 test("a crash of Kubeglass isn't the user's failure", async () => {
-  vi.spyOn(logic, 'tryImport').mockImplementationOnce(() => {
+  vi.spyOn(logic, 'runImport').mockImplementationOnce(() => {
     throw new Error('broken invariant');
   });
   expect(await check(nginx)).toMatchObject({ code: 3, out: '', error: expect.stringContaining('Kubeglass crashed') });

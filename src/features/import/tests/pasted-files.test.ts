@@ -82,7 +82,8 @@ test.each([
   ['typographic quotes that are text', core('ConfigMap', 'a', 'data:\n  a: "“Hi”"\n  b: |\n    “Hi”\n  c: “A” or “B”')],
 ])('%s is left alone', async (_, text) => {
   expect(unwrap(text)).toEqual({ text });
-  expect(await check(text)).toMatchObject({ code: 0, findings: [] });
+  // A ConfigMap alone runs nothing.
+  expect(await check(text)).toMatchObject({ code: text.includes('ConfigMap') ? 3 : 0, findings: [] });
 });
 
 test('other imports still refuse wrapped text', () => {
@@ -184,7 +185,7 @@ describe('a missing object beside an unused one', () => {
     ],
   ])('%s is suspected to mean %s', async (written, meant, documents) => {
     const { code, findings, added } = await check(joined(...documents));
-    expect([code, added, findings]).toMatchObject([0, [], [{ rule: 'missingObject', severity: 'suspected' }]]);
+    expect([code, added, findings]).toMatchObject([3, [], [{ rule: 'missingObject', severity: 'suspected' }]]);
     expect(findings[0].fixes[0]).toMatchObject({ description: `Change ${written} to ${meant}`, outcome: 'works' });
   });
 

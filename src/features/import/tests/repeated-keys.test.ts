@@ -6,6 +6,7 @@ import '../../../session/preload.ts';
 import { locationOf } from '../logic/check/places.ts';
 import { planImport, tryImport } from '../logic/index.ts';
 import type { ImportPlan } from '../logic/plan.ts';
+import type { ImportResult } from '../logic/types.ts';
 import { outlineOf } from '../logic/user-files/outline.ts';
 import { core, deployment, joined, service } from './manifests.ts';
 
@@ -18,7 +19,7 @@ const plan = (texts: Files) => planImport(filesOf(texts), { asWritten: true }) a
 function repeatsIn(texts: Files | string): string[] {
   const given = filesOf(typeof texts === 'string' ? { 'a.yaml': texts } : texts);
   let read: readonly (typeof given)[number][] = given;
-  const { summary } = planImport(given, { asWritten: true }, (rendered) => (read = rendered)) as ImportPlan;
+  const { summary } = planImport(given, { asWritten: true }, (manifests) => (read = manifests.files)) as ImportPlan;
   return summary.repeatedKeys!.map(({ sides, assumes }) => {
     const [kept, discarded] = sides.map((side) => locationOf(read.flatMap(outlineOf), side)!);
     return `${kept!.path} ${discarded!.line} ${kept!.line} ${assumes ? 'suspected' : 'certain'}`;
@@ -75,7 +76,7 @@ test.each([
 
 test("the trial reports it without a Secret's values", () => {
   const entries = 'stringData: {pw: first-value, pw: second-value, a:third-value, a:third-value}';
-  const { mistakes, summary } = tryImport(plan({ 'a.yaml': core('Secret', 'db', entries) }));
+  const { mistakes, summary } = tryImport(plan({ 'a.yaml': core('Secret', 'db', entries) })) as ImportResult;
   const repeats = mistakes!.filter(({ rule }) => rule === 'repeatedKey');
   expect(wordsOf(repeats[0]!, sayerOf(english))).toMatchObject({
     title: 'The key "pw" is repeated in Secret db.',

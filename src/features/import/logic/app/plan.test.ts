@@ -87,6 +87,9 @@ test('without an Ingress, users go to an exposed Service or to the one that nobo
 });
 
 test.each([
-  ['a dump', threeTier().replaceAll('{name: api, namespace', '{name: api, uid: a, namespace')],
+  [
+    'a dump',
+    `${threeTier()}\n---\n{apiVersion: v1, kind: Node, metadata: {name: a}, status: {capacity: {cpu: 4, memory: 8Gi}}}`,
+  ],
   ['a large app', threeTier().replace('replicas: 2', 'replicas: 300')],
 ])("%s doesn't run as an app", (_, text) => expect(plan(text)).toEqual(plan(text, false)));

@@ -20,7 +20,7 @@ const GENERAL_HINTS = [
   ['choice', /: Unsupported value: /],
   ['required', /: Required value(: must specify|$)/],
 ] as const;
-const SELF_EXPLAINING = /^(separator|compose|template|notObject|fence|heredoc|indented|dash)$/;
+const SELF_EXPLAINING = /^(separator|compose|template|notObject|fence|heredoc|indented|dash|array)$/;
 
 export const variantOf = ({ message, hint }: Rejection): string | undefined =>
   GENERAL_HINTS.find(([, pattern]) => hint?.code !== 'typographic' && pattern.test(message))?.[0] ?? hint?.code;
@@ -77,12 +77,9 @@ function stillHolds({ rule, sides: [{ object, field = [], value }] }: Mistake, c
   return !isPulled && valueAt(cluster.get(object!.kind, object!.namespace, object!.name), field) === value;
 }
 
-/** A dump has repeated keys too, so they aren't part of `written`. */
-export type CheckedSummary = ImportSummary & { readonly repeatedKeys?: readonly Mistake[] };
-
 /** The rejections, and the mistakes that the running cluster can't show. */
 export const fileMistakes = (
-  { problems, written, app, repeatedKeys = [] }: CheckedSummary,
+  { problems, written, app, repeatedKeys = [] }: ImportSummary,
   cluster: Cluster,
 ): Mistake[] => [
   ...rejectionsIn(problems),

@@ -5,11 +5,14 @@ import { deepEqual } from '../../../../simulation/apimachinery/equality.ts';
 import { positionAt, valueOf, type YamlNode } from '../../../../yaml/index.ts';
 import { repeatedKeysIn } from '../../../../yaml/repeated-keys.ts';
 import { decodeAll } from '../read.ts';
-import { type ImportFile, isRendered } from '../types.ts';
+import { type ImportFile, mentionsObjects } from '../types.ts';
 import { outlineOf } from './outline.ts';
 
 /** A document's further repeats are reported once these are fixed. Those that lose a value come first. */
 const MAX_REPEATS = 20;
+const SETTINGS = /(^|[/\\])(kustomization\.ya?ml|Kustomization|values\.yaml)$/;
+/** A chart's output keeps the repeats of these files. */
+const RENDERED_AS_TEXT = /(^|[/\\])(templates|crds)[/\\]|\.(md|txt|tgz)$/;
 const cachedValueOf = memoized<YamlNode, unknown>(valueOf);
 
 const mistakesIn = ({ path, text }: ImportFile): Mistake[] =>
@@ -33,14 +36,11 @@ const mistakesIn = ({ path, text }: ImportFile): Mistake[] =>
 
 /**
  * Reports each value that a repeated key discards in the files that were read. The first side is the key that is kept.
- * Rendering drops the repeats of a chart's values and of a kustomization's files, so those are found among `given`.
+ * Rendering drops the repeats of a chart's values and of a kustomization's files, so those are found among `used`.
  */
-export function repeatedKeyMistakes(read: readonly ImportFile[], given: readonly ImportFile[]): Mistake[] {
-  const roots = given.filter(({ path }) => /(^|[/\\])(kustomization\.ya?ml|Kustomization|values\.yaml)$/.test(path));
-  const isUsed = (file: ImportFile): boolean =>
-    roots.some((root) => root === file || root.text.includes(file.path.split(/[/\\]/).at(-1)!));
-  const sources = given.filter(
-    (file) => /(ya?ml|json|tion)$/.test(file.path) && isUsed(file) && !read.some(({ path }) => path === file.path),
-  );
-  return [...read, ...(read.some(({ path }) => isRendered(path)) ? sources : [])].flatMap(mistakesIn);
+export function repeatedKeyMistakes(read: readonly ImportFile[], used: readonly ImportFile[]): Mistake[] {
+  const paths = new Set(read.map(({ path }) => path));
+  const isSource = ({ path, text }: ImportFile): boolean =>
+    !paths.has(path) && (SETTINGS.test(path) || (mentionsObjects(text) && !RENDERED_AS_TEXT.test(path)));
+  return [...read, ...new Set(used.filter(isSource))].flatMap(mistakesIn);
 }

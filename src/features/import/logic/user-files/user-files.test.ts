@@ -60,7 +60,10 @@ test.each([
 
 test('the drill and a dump still drop an unknown field, and get no annotation', () => {
   const text = deployment('requests: {}');
-  for (const result of [plan(text, { runsApp: false }), plan(text.replace('name: web', '$&\n  uid: a'))]) {
+  for (const result of [
+    plan(text, { runsApp: false }),
+    plan(joined(text, core('Node', 'a', 'status: {capacity: {cpu: 4, memory: 8Gi}}'))),
+  ]) {
     expect(result).toMatchObject({ problems: [], limitations: [{ code: 'unknown-field' }] });
     expect(result.manifest).not.toContain('last-applied');
   }

@@ -5,7 +5,7 @@ import { misnamedObjects } from '../../../../diagnosis/rules/references.ts';
 import { change, inPod } from '../../../../diagnosis/sides.ts';
 import { MAX_COMMAND_LENGTH } from '../../../../protocol/sessions/excess.ts';
 import { compareStrings } from '../../../../simulation/apimachinery/equality.ts';
-import type { KubeObject } from '../../../../simulation/apimachinery/meta.ts';
+import { controllerOf, type KubeObject } from '../../../../simulation/apimachinery/meta.ts';
 import { builtInKind, isKind, keyOf, nameOf } from '../../../../simulation/cluster/commands/import-objects.ts';
 import {
   LAST_APPLIED,
@@ -155,6 +155,9 @@ export class UserFiles {
         assumes: 'intent',
       });
     this.applied.set(keyOf(name), copyOf(object));
+    // kubectl would run an exported Job again, whatever its status says.
+    if (isKind(object, 'Job') && !controllerOf(object))
+      for (const one of [found, original]) Reflect.deleteProperty(one.object, 'status');
     this.accepted.push(found);
     this.withValues.push(original);
     if (!isKind(object, 'Secret')) return;

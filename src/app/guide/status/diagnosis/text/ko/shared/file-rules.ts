@@ -81,6 +81,7 @@ export const hints = {
   fence: '이 줄은 마크다운 코드 펜스이므로 kubectl이 파일을 거부합니다. 펜스 사이의 YAML만 남기세요.',
   heredoc: '이 줄은 셸 명령이므로 kubectl이 파일을 거부합니다. 히어독(heredoc) 안의 YAML만 남기세요.',
   indented: '전체가 들여쓰기되어 kubectl이 파일을 거부합니다. `apiVersion`이 줄 맨 앞에 오도록 왼쪽으로 옮기세요.',
+  array: 'kubectl은 오브젝트의 배열을 거부합니다. `apiVersion: v1`과 `kind: List`를 쓰고 `items` 아래에 넣으세요.',
   dash: '이 줄에 `---` 대신 `{{detail}}` 문자가 있어 kubectl이 파일을 거부합니다. 하이픈 세 개를 입력하세요.',
   syntax: '이 줄과 그 위쪽 줄의 들여쓰기, 콜론, 따옴표를 확인하세요.',
   backend: '`serviceName`과 `servicePort`를 `service: {name: 이름, port: {number: 포트}}` 형식으로 바꾸세요.',
