@@ -26,7 +26,9 @@ export interface Broken {
 function isBreaking({ rule, symptom, variant, assumes }: Mistake, { requests }: ImportResult): boolean {
   if (assumes === 'limit' || rule === 'unexplained') return !assumes;
   return (
-    !assumes || (rule === 'selector' && variant === 'none') || (symptom === 'requests' && requests?.succeeded === 0)
+    !assumes ||
+    (rule === 'selector' && /^(none|missing)$/.test(variant ?? '')) ||
+    (symptom === 'requests' && requests?.succeeded === 0)
   );
 }
 

@@ -79,6 +79,7 @@ test.each([
     [workload('web', 2, { image: 'acme/web:1', ports: [{ containerPort: 80 }] }), service('web', { app: 'web' }, 8080)],
     'Service/web targetPort',
   ],
+  ['a missing selector', [web, object('v1', 'Service', 'web', { ports: [{ port: 80 }] })], 'Service/web selector'],
   ['a misspelled selector in a dump', [node('a'), node('b'), web, typo], 'Service/web selector'],
   ['a misspelled field', [workload('web', 2, { imagePulPolicy: 'Always' })], 'Deployment/web rejected'],
   ['a crash loop', [workload('web', 2, { image: 'busybox:1.36', command: ['false'] })], 'Deployment/web unexplained'],

@@ -55,7 +55,7 @@ export function resultOf({ runs, unreadable, isStrict }: Report): Verdict['resul
   return results.includes('couldNotTell') ? 'couldNotTell' : 'passed';
 }
 
-const doubtsOf = ({ result }: Run): [reasons: string[], advice: string[]] =>
+const doubtsOf = ({ result }: Run): [reasons: string[], advice: string] =>
   doubtWords(result.summary.verdict!, sayerOf(resultTexts), '--nodes, --zones, --cpu and --memory');
 
 function notTestedLines({ result, notes }: Run, isVerbose: boolean): string[] {
@@ -111,6 +111,8 @@ function assumptionsOf(runs: readonly Run[], isVerbose: boolean): string {
   const clauses = present(
     added.length > 0 && `that your cluster has what Kubeglass added (${named(added)})`,
     unrun.length > 0 && `that what Kubeglass can't simulate works (${named(unrun)})`,
+    runs.some(({ result }) => result.summary.problems.some(({ message }) => message.startsWith('Kubeglass ignored'))) &&
+      "that the ignored fields of the kustomization don't matter",
     runs.some(({ result }) => !result.summary.app) &&
       'that requests succeed, because only the start of the pods was tested',
   );
@@ -167,7 +169,7 @@ export function jsonOf(report: Report): object {
         return {
           kustomization: run.kustomization ?? null,
           ...doubt,
-          message: plain([reasons[index], ...advice].join(' ')),
+          message: plain([reasons[index], advice].join(' ')),
         };
       }),
     ),

@@ -6,7 +6,7 @@ const REASONS = {
   folder: "a tool's folder, or a link to files that are read anyway",
   other: 'not a manifest',
   extension: 'kubectl reads only .yaml, .yml and .json files from a folder',
-  unlisted: 'no kustomization that was checked lists it',
+  unlisted: 'not part of any kustomization as Kubeglass built it',
 } as const;
 
 export interface SkippedFile {

@@ -57,7 +57,10 @@ patches:
       'prod/kustomization.yaml': 'resources: [../base]',
       'base/extra.yaml': wrongPort,
     });
-    expect(await checkFolder(folder)).toMatchObject({ code: 0, out: saying('base/extra.yaml: no kustomization') });
+    expect(await checkFolder(folder)).toMatchObject({
+      code: 0,
+      out: saying('base/extra.yaml: not part of any kustomization'),
+    });
   });
 
   test('finds the base of an overlay that is saved as UTF-16', async () => {

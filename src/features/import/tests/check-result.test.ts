@@ -38,6 +38,12 @@ test.each([
   ],
   ['no response', joined(ownImage, wrongPort), ['noResponse'], 'declare it as a containerPort'],
   ['a workload that fits no node', joined(nginx, service, huge), ['notReady'], '--memory'],
+  [
+    'a workload with one pod too many for the nodes',
+    deployment('resources: {requests: {cpu: 3}}').replace('spec:', '$&\n  replicas: 4'),
+    ['notReady'],
+    '--nodes',
+  ],
   ['a limit of Kubeglass', deployment('args: [/missing.conf]', '', 'redis'), ['notReady'], 'real cluster'],
   [
     'a CronJob whose pod fits no node',

@@ -6,7 +6,7 @@ export const resultTexts = {
   reason: {
     nothingRan: 'No pod ran, so nothing was tested.',
     notSimulated: "Kubeglass can't run the pods of {{names}}.",
-    notReady: 'No pod of {{names}} is Ready or has finished successfully.',
+    notReady: "Pods of {{names}} failed or didn't become Ready.",
     noResponse: 'No request to {{names}} succeeded.',
   },
   advice: {
@@ -14,6 +14,7 @@ export const resultTexts = {
       'Kubeglass runs only built-in workloads, such as Deployments and Jobs, so include the files that have them.',
     notSimulated: "To test a custom resource's pods, put its pod template into a Deployment and check that.",
     fix: 'Look into the suspected mistake. If your files are right, Kubeglass is missing something that your app needs, so test it in a real cluster.',
+    fix_none: 'Kubeglass found no cause. Look for a setting such as `paused`, or test the app in a real cluster.',
     fix_port: 'Fix the suspected mistake. If your app does listen on that port, declare it as a `containerPort`.',
     fix_nodes: 'Fix the suspected mistake. If your real nodes are different, describe them with {{nodeOptions}}.',
     fix_complete: 'Fix the suspected mistake. If other files supply what is missing, include them.',

@@ -7,6 +7,7 @@ import { nameOf, present } from '../../../../diagnosis/sides.ts';
 import { type Say, shortLabel } from '../../../../diagnosis/words.ts';
 import { selectedBy, type Workload, workloadsIn } from '../../../../diagnosis/workloads.ts';
 import { isReady, isTrue } from '../../../../read-cluster/objects.ts';
+import type { KubeObject } from '../../../../simulation/apimachinery/meta.ts';
 import type { Doubt, ImportResult, Verdict } from '../types.ts';
 
 const MAX_NAMES = 4;
@@ -15,18 +16,16 @@ const MAX_NAMES = 4;
 const isIdle = ({ object: { kind, spec } }: Workload): boolean =>
   kind === 'CronJob' || spec.replicas === 0 || spec.parallelism === 0 || spec.suspend === true;
 
-const hasWorked = ({ object, pods }: Workload): boolean =>
-  isTrue(object, 'Complete') || pods.some((pod) => isReady(pod) || pod.status?.phase === 'Succeeded');
+const isWorking = (pod: KubeObject): boolean => isReady(pod) || pod.status?.phase === 'Succeeded';
+const hasWorked = ({ object, pods }: Workload): boolean => isTrue(object, 'Complete') || pods.some(isWorking);
 
 function isStuck(workload: Workload, mistakes: readonly Mistake[]): boolean {
-  if (hasWorked(workload)) return false;
-  // A DaemonSet may be for other nodes, and a CronJob may have started its pod just now.
-  if (!isIdle(workload) && workload.object.status?.desiredNumberScheduled !== 0) return true;
-  return mistakes
-    .filter(failsPods)
-    .flatMap(objectsIn)
-    .map(keyOfName)
-    .includes(keyOfName(nameOf(workload.object)));
+  const { object, pods } = workload;
+  // A DaemonSet may be for other nodes.
+  if (!hasWorked(workload) && !isIdle(workload) && object.status?.desiredNumberScheduled !== 0) return true;
+  // A Job or a rollout may have started a pod just now, so one that isn't Ready counts only with a finding.
+  const failing = mistakes.filter(failsPods).flatMap(objectsIn).map(keyOfName);
+  return failing.includes(keyOfName(nameOf(object))) && !(pods.length > 0 && pods.every(isWorking));
 }
 
 /** Whether users request a workload that is meant to have no pods. */
@@ -64,16 +63,14 @@ export function verdictOf(cluster: Cluster, run: ImportResult): Verdict {
  * Says why a run couldn't tell, in one sentence for each doubt, and then what the user can do. `say` reads the texts
  * under `result`. `nodeOptions` names the options that choose the nodes.
  */
-export function doubtWords({ doubts, assumes }: Verdict, say: Say, nodeOptions: string): [string[], string[]] {
+export function doubtWords({ doubts, assumes }: Verdict, say: Say, nodeOptions: string): [string[], string] {
   const reasons = doubts.map(({ reason, objects }) => {
     const names = [...new Set(objects.map(shortLabel))];
     const listed = names.slice(0, MAX_NAMES).join(', ') + (names.length > MAX_NAMES ? ', …' : '');
     return say(`reason.${reason}`, { names: listed });
   });
-  const advice = doubts.map(({ reason }) =>
-    reason === 'nothingRan' || reason === 'notSimulated'
-      ? say(`advice.${reason}`)
-      : say('advice.fix', { context: assumes?.replace('completeCall', 'complete'), nodeOptions }),
-  );
-  return [reasons, [...new Set(advice)]];
+  const [context, first] = [assumes?.replace('completeCall', 'complete') ?? 'none', doubts[0]?.reason];
+  // Requests fail anyway if the pods behind them can't run.
+  const key = first === 'nothingRan' || first === 'notSimulated' ? first : 'fix';
+  return [reasons, say(`advice.${key}`, { context, nodeOptions })];
 }

@@ -95,7 +95,7 @@ function doubtFinding({ verdict }: Evidence, others: readonly Finding[], t: Text
   if (verdict?.result !== 'couldNotTell') return false;
   const say: Say = (key, values) => t(`result.${key}` as 'result.passed', { ...values });
   const [[title, ...reasons], advice] = doubtWords(verdict, say, `**${t('options')}**`);
-  return { tone: others.some(isProblem) ? 'done' : 'wait', title: title!, text: [...reasons, ...advice].join(' ') };
+  return { tone: others.some(isProblem) ? 'done' : 'wait', title: title!, text: [...reasons, advice].join(' ') };
 }
 
 /** How the pods that aren't a Job's are doing, and their users. */
