@@ -122,10 +122,10 @@ function assumptionsOf(runs: readonly Run[], isVerbose: boolean): string {
 function verdictSentences(report: Report, isVerbose: boolean): string[] {
   const { runs, unreadable, unchosen } = report;
   const [failures, suspected, result] = [countOf(runs, 'failure'), countOf(runs, 'suspected'), resultOf(report)];
-  const doubts = runs.flatMap((run) => {
+  const doubted = result === 'failed' ? [] : runs.filter((run) => run.result.summary.verdict!.doubts.length > 0);
+  const doubts = doubted.map((run) => {
     const where = runs.length > 1 ? ` in ${run.kustomization}` : '';
-    const words = plain(doubtsOf(run).flat().join(' '));
-    return words && result !== 'failed' ? `${resultTexts.couldNotTell} whether the app works${where}. ${words}` : [];
+    return `${resultTexts.couldNotTell} whether the app works${where}. ${plain(doubtsOf(run).flat().join(' '))}`;
   });
   const isClean = failures + suspected === 0;
   return present(
