@@ -114,7 +114,7 @@ function overallFinding(
   // Just after a run has opened, the facts can still be those of the previous cluster.
   const isFailing = cluster.source.streams!.some(({ fails }) => fails);
   const text = users === 'none' ? undefined : t(isFailing ? 'overall.failing' : 'overall.served');
-  if (!diagnosis) return { tone: 'wait', title: t('checking') };
+  if (!diagnosis) return { tone: hasProblem ? 'done' : 'wait', title: t('checking') };
   if (isFailing && !hasProblem) return { tone: 'bad', title: text! };
   if (pods.length === 0 && all.length > 0) return { tone: 'ok', title: t('overall.finished', { count: all.length }) };
   if (pods.length === 0) return others.length === 0 && { tone: 'done', title: t('overall.noPods') };
