@@ -45,6 +45,8 @@ export const fileRules = {
     text: "Kubeglass didn't trace this to one field.",
     title_zero: 'Requests to the {{other}} fail.',
     text_zero: 'The {{object}} has `replicas: 0`.',
+    title_dumped: "The {{object}} wasn't Ready in the dump.",
+    text_dumped: 'To see why, run `kubectl describe` on it in your real cluster.',
     title_call: "The {{object}} can't connect to {{host}}.",
   },
   unreadable: {

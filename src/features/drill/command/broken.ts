@@ -1,7 +1,9 @@
 import type { Mistake } from '../../../diagnosis/model.ts';
+import { isOneOf } from '../../../protocol/collections.ts';
 import { findingLines, findingOf } from '../../import/command/check-report.ts';
 import { plain } from '../../import/command/text.ts';
 import { isNote } from '../../import/logic/check/file-mistakes.ts';
+import { manifestsBesideDump } from '../../import/logic/dump.ts';
 import { runImport } from '../../import/logic/index.ts';
 import type { ImportFile, ImportOptions, ImportProblem, ImportResult } from '../../import/logic/types.ts';
 import { outlineOf } from '../../import/logic/user-files/outline.ts';
@@ -22,9 +24,12 @@ export interface Broken {
   readonly affects?: readonly string[];
 }
 
-/** A suspected mistake counts if it leaves a Service without pods or users without any response, unless Kubeglass may be the cause. */
+/**
+ * A suspected mistake counts if it leaves a Service without pods or users without any response. It doesn't if Kubeglass,
+ * or the ingress controller that it chose, may be the cause.
+ */
 function isBreaking({ rule, symptom, variant, assumes }: Mistake, { requests }: ImportResult): boolean {
-  if (assumes === 'limit' || rule === 'unexplained') return !assumes;
+  if (isOneOf(assumes, 'limit', 'nginx', 'controller') || rule === 'unexplained') return !assumes;
   return (
     !assumes ||
     (rule === 'selector' && /^(none|missing)$/.test(variant ?? '')) ||
@@ -37,6 +42,8 @@ export function checkFailures(given: readonly ImportFile[], options: ImportOptio
   let files = given;
   const result = runImport(given, { ...options, asWritten: true, runsApp: true }, (read) => (files = read.files));
   if ('code' in result) return [];
+  const own = manifestsBesideDump(files, result.summary);
+  if (own.length > 0) return checkFailures(own, options);
   const breaking = result.mistakes!.filter((one) => isBreaking(one, result));
   const outline = breaking.length > 0 ? files.flatMap(outlineOf) : [];
   return breaking.map((mistake) => {

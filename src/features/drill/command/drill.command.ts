@@ -73,7 +73,9 @@ function report(job: Job, result: ImportResult, results: DrillResults, broken: r
   if (format === 'json') printJson(jsonOf(results, result.summary, broken));
   else if (format === 'text') print([...reportLines(result.session, results), ...verdict]);
   else {
-    const lead = { ...judgment, preformatted: [warning, importLines(result, options)] };
+    const title =
+      broken.length > 0 && judgment?.hasPassed === false ? 'Your app is broken before any failure' : undefined;
+    const lead = { ...judgment, title, preformatted: [warning, importLines(result, options)] };
     print(markdownOf(sayInEnglish, result.session, results, lead).trimEnd().split('\n'));
   }
   const hasFailed = judgment?.hasPassed === false;

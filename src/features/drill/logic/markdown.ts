@@ -100,6 +100,8 @@ function failureBlocks(say: Say, [outcome, ...same]: readonly FailureOutcome[], 
 
 /** Plain text that the command puts below the headline. Each item of `preformatted` is a block of lines. */
 interface Lead {
+  /** Replaces the headline. */
+  readonly title?: string | undefined;
   readonly summary?: string;
   readonly reasons?: readonly string[];
   readonly preformatted?: readonly (readonly string[])[];
@@ -110,7 +112,7 @@ export function markdownOf(
   fill: Say,
   session: SessionFile,
   results: DrillResults,
-  { summary, reasons = [], preformatted = [] }: Lead = {},
+  { title: own, summary, reasons = [], preformatted = [] }: Lead = {},
 ): string {
   const say: Say = (key, values = {}) =>
     fill(
@@ -121,7 +123,7 @@ export function markdownOf(
   const { title, totals } = headlineOf(say, results);
   const told: Told = new Map();
   const blocks = [
-    `# ${say('title')}: ${title}`,
+    `# ${say('title')}: ${own ?? title}`,
     totals,
     ...(summary ? [`**${summary}**`, ...list(reasons.map(literal))] : []),
     ...preformatted.flatMap((lines) => fenced('text', lines.join('\n'))),

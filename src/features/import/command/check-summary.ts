@@ -45,6 +45,9 @@ const countOf = (runs: readonly Run[], wanted: Finding['severity']): number =>
 const standInsOf = ({ summary: { app, images } }: ImportResult): readonly string[] =>
   app?.standIns.map(({ image }) => image) ?? images;
 
+const titleOf = ({ kustomization, result }: Run): string =>
+  kustomization && result.summary.written ? kustomization : `the ${result.summary.written ? 'manifests' : 'dump'}`;
+
 const resultOfRun = ({ findings, result }: Run, isStrict: boolean): Verdict['result'] =>
   isStrict && findings.length > 0 ? 'failed' : result.summary.verdict!.result;
 
@@ -84,7 +87,7 @@ function runLines(run: Run, options: ImportOptions, isVerbose: boolean): string[
   const targets = summary.app?.entrances.map(({ object }) => shortLabel(object)) ?? [];
   const sentences = present(
     ...summary.problems.filter(isNote).map(({ message }) => message),
-    !summary.written && 'The input is a dump, so it ran as a copy of a cluster, which repairs what it can.',
+    !summary.written && 'The input is a dump, so stand-ins replaced all images, and unknown fields were removed.',
     requests
       ? `${requests.succeeded} of ${requests.succeeded + requests.failed} requests from simulated users succeeded (${listText(targets)}).`
       : 'No users sent requests.',
@@ -122,9 +125,9 @@ function assumptionsOf(runs: readonly Run[], isVerbose: boolean): string {
 function verdictSentences(report: Report, isVerbose: boolean): string[] {
   const { runs, unreadable, unchosen } = report;
   const [failures, suspected, result] = [countOf(runs, 'failure'), countOf(runs, 'suspected'), resultOf(report)];
-  const doubted = result === 'failed' ? [] : runs.filter((run) => run.result.summary.verdict!.doubts.length > 0);
+  const doubted = failures > 0 ? [] : runs.filter((run) => run.result.summary.verdict!.doubts.length > 0);
   const doubts = doubted.map((run) => {
-    const where = runs.length > 1 ? ` in ${run.kustomization}` : '';
+    const where = runs.length > 1 ? ` in ${titleOf(run)}` : '';
     return `${resultTexts.couldNotTell} whether the app works${where}. ${plain(doubtsOf(run).flat().join(' '))}`;
   });
   const isClean = failures + suspected === 0;
@@ -135,6 +138,7 @@ function verdictSentences(report: Report, isVerbose: boolean): string[] {
     result === 'passed' && isClean && `No mistakes found${assumptionsOf(runs, isVerbose)}.`,
     result === 'passed' && !isClean && 'To fail on suspected mistakes too, use --strict.',
     ...doubts,
+    doubts.length > 0 && runs.length > 1 && 'To check only some files or folders, name those.',
   );
 }
 
@@ -145,7 +149,7 @@ export function reportLines(report: Report, isVerbose: boolean): string[] {
   return [
     ...runs.flatMap((run) => {
       const lines = runLines(run, options, isVerbose);
-      const heading = `Kustomization ${run.kustomization}: ${resultTexts[resultOfRun(run, isStrict)]}`;
+      const heading = `Result for ${titleOf(run)}: ${resultTexts[resultOfRun(run, isStrict)]}`;
       return isOneOfMany ? [heading, ...lines, ''] : lines;
     }),
     ...skippedLines(skippedFiles, isVerbose),

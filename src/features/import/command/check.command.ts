@@ -3,6 +3,7 @@ import type { Command } from '../../../hosts/node/command.ts';
 import { print, printJson } from '../../../hosts/node/print.ts';
 import '../../../session/preload.ts';
 import { testAllFixes } from '../logic/check/joint-runs.ts';
+import { manifestsBesideDump } from '../logic/dump.ts';
 import type { Manifests } from '../logic/files.ts';
 import { runImport } from '../logic/index.ts';
 import type { ImportFile, ImportOptions, ImportResult } from '../logic/types.ts';
@@ -27,23 +28,27 @@ function parse(argv: readonly string[]) {
   return { values, paths, options: { ...importOptionsOf(values, paths), asWritten: true, runsApp: true } };
 }
 
+type Job = ReturnType<typeof parse>;
+
 const showTested = (done: number, total: number): void => showProgress(`Testing fixes: ${done} of ${total} done…`);
 
-function runOf(
-  result: ImportResult,
-  { files, kustomization }: Manifests,
-  options: ImportOptions,
-  testsFixes: boolean,
-): Run {
-  const { mistakes = [], notes = [], summary } = result;
+/** A dump repairs the manifests that come with it, so those also get a run of their own. */
+function runsOf(result: ImportResult, read: Pick<Manifests, 'files' | 'kustomization'>, job: Job): Run[] {
+  const [{ mistakes = [], notes = [], summary }, { files, kustomization }] = [result, read];
   const outline = mistakes.length + notes.length > 0 ? files.flatMap(outlineOf) : [];
-  const run = (copy: readonly ImportFile[]): ReturnType<typeof runImport> => runImport(copy, options);
-  const results = testsFixes && summary.written ? testAllFixes(files, result, run, showTested) : new Map();
+  const run = (copy: readonly ImportFile[]): ReturnType<typeof runImport> => runImport(copy, job.options);
+  const results = !job.values['no-fixes'] && summary.written ? testAllFixes(files, result, run, showTested) : new Map();
   const findings = mistakes.map((mistake) => findingOf(mistake, results, outline));
-  return { kustomization, findings, notes: notes.map((note) => noteOf(note, outline)), result };
+  const own = manifestsBesideDump(files, summary);
+  const alone = own.length > 0 && run(own);
+  return [
+    { kustomization, findings, notes: notes.map((note) => noteOf(note, outline)), result },
+    ...(alone && !('code' in alone) ? runsOf(alone, { files: own, kustomization }, job) : []),
+  ];
 }
 
-async function check({ values, paths, options }: ReturnType<typeof parse>): Promise<number> {
+async function check(job: Job): Promise<number> {
+  const { values, paths, options } = job;
   const unread: ImportFile[] = [];
   const onSkipped = (path: string): void => void unread.push({ path, text: '' });
   const given = await readInputs(paths, options.kustomization !== undefined, onSkipped).catch((error: Error) => error);
@@ -58,7 +63,7 @@ async function check({ values, paths, options }: ReturnType<typeof parse>): Prom
     const error = read.length > 0 && kustomizationError({ kustomizations }, own);
     if (error) return fail([error]);
     if (!own.kustomization) queue.push(...kustomizations.slice(1).map((one) => ({ ...own, kustomization: one })));
-    if (!('code' in result)) runs.push(runOf(result, read.at(-1)!, own, !values['no-fixes']));
+    if (!('code' in result)) runs.push(...runsOf(result, read.at(-1)!, job));
     else {
       const [first, ...more] = refusalLines(result, 'check');
       if (queue.length === 1) return fail([first!, ...more, ...skippedLines(skippedFilesOf(unread), false)]);
@@ -81,7 +86,7 @@ async function check({ values, paths, options }: ReturnType<typeof parse>): Prom
 
 /** Exits with 2 if the command line is invalid or any document can't be read, and else with one of `EXIT_CODES`. */
 export const command: Command = async (argv) => {
-  let job: ReturnType<typeof parse>;
+  let job: Job;
   try {
     job = parse(argv);
   } catch (error) {

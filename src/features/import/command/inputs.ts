@@ -107,6 +107,8 @@ export async function readInputs(
     const bytes = isChart ? raw : unzip(path, raw);
     if ((leftBytes -= bytes.length) < 0) throw new Error(TOO_LARGE);
     const text = isChart ? bytes.toString('latin1') : new TextDecoder(encodingOf(bytes)).decode(bytes);
+    // The command before a pipe may have failed.
+    if (path === '-' && paths.size > 1 && text.trim() === '') throw new Error('standard input is empty');
     if (KUSTOMIZATION.test(path)) for (const base of basesOf(path, text)) paths.add(base);
     files.push({
       path: path === '-' ? 'stdin' : path,

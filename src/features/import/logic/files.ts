@@ -25,6 +25,8 @@ export interface Manifests {
   readonly used: readonly ImportFile[];
 }
 
+const OWN_VALUES = 'A chart runs with its default values. To use these, import the output of `helm template --values`.';
+
 /** Resolves `.` and `..`. The top folder is `.`. */
 const normalize = (path: string): string => cleanPath(`./${path.replaceAll('\\', '/')}`);
 
@@ -49,9 +51,16 @@ export function manifestsIn(
   const definitions = files.filter(({ path }) => kustomizationNames.includes(baseName(path)));
   const folders = definitions.map(({ path }) => folderOf(path));
   const included = new Set(definitions.flatMap(includedPaths));
-  const kustomizations = definitions
-    .filter(({ path, text }) => !included.has(folderOf(path)) && !/^kind: *Component\b/m.test(text))
-    .map(({ path }) => folderOf(path));
+  const buildable = definitions.filter(({ text }) => !/^kind: *Component\b/m.test(text));
+  // An overlay can be deployed although another extends it. A base lists only what is in its own folder.
+  const isExtendedOverlay = (file: ImportFile): boolean =>
+    Boolean(options.asWritten && file.isChosen) &&
+    includedPaths(file).some(
+      (one) => !isBelow(one, folderOf(file.path)) && buildable.some(({ path }) => folderOf(path) === one),
+    );
+  const tops = buildable.filter(({ path }) => !included.has(folderOf(path)));
+  const others = buildable.filter((file) => isExtendedOverlay(file) || folderOf(file.path) === options.kustomization);
+  const kustomizations = [...new Set([...tops, ...others].map(({ path }) => folderOf(path)))];
   const isManifest = ({ path, text, isInFolder }: ImportFile): boolean =>
     /\.(ya?ml|json|txt)(\.gz)?$|^[^.]+$/i.test(baseName(path)) || (isInFolder === false && mentionsObjects(text));
   // If nothing has objects, the error for each file says what it is instead.
@@ -71,6 +80,8 @@ export function manifestsIn(
     .flatMap(({ path, text }) =>
       renderChart(path, path.endsWith('.tgz') ? text : filesIn(given, folderOf(path)), problems),
     );
+  for (const { path } of given.filter((file) => file.isInFolder === false && !files.includes(file)))
+    if (/^values.+\.ya?ml$/.test(baseName(path))) problems.push({ path, message: OWN_VALUES });
   const otherFiles = loose
     .filter(({ text }) => folder !== undefined && /\bkind"?:/.test(text))
     .map((file) => ({ path: file.path, isImported: isWanted(file) }));

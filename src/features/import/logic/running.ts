@@ -52,8 +52,9 @@ export function keepRunning(inventory: Inventory): void {
 export function placePods(inventory: Inventory, nodes: readonly NodeSpec[]): void {
   const byName = new Map(nodes.map((node) => [node.name, node]));
   for (const pod of inventory.ofKind('Pod')) {
-    if (pod.metadata.uid === undefined || !pod.spec) continue;
+    if ((pod.metadata.uid ?? pod.status?.phase) === undefined || !pod.spec) continue;
     const [node, owner] = [byName.get(pod.spec.nodeName), controllerOf(pod)];
+    if (!node && pod.spec.nodeName && pod.status && !isReady(pod)) inventory.limit('pod-not-ready', pod, 'replaced');
     if (node) keepState(pod, node, inventory);
     else if (owner && isKind(owner, 'Node', 'Job', ...POD_OWNERS)) inventory.delete(pod);
     else delete pod.spec.nodeName;

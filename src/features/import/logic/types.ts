@@ -100,6 +100,7 @@ export interface ImportOptions {
  * - `not-running`: a pod or Job that has finished or is being deleted, or a Helm test. It's left out.
  * - `node-not-ready`: a node that was NotReady or under pressure. It's imported as a cordoned node.
  * - `pod-not-ready`: a pod that wasn't Ready in the dump. It stays that way, but its replacement becomes Ready.
+ *   `detail` is `replaced` if the copy lacks its node, so that only the replacement runs.
  * - `readiness-gate`: a readiness gate (`detail`) whose controller doesn't run. It's removed.
  */
 export type LimitationCode =
@@ -231,7 +232,7 @@ export interface UserFilesSummary {
 
 /** Why a run can't show that the files work. For `noResponse`, the objects are those that users sent requests to. */
 export interface Doubt {
-  readonly reason: 'nothingRan' | 'notSimulated' | 'notReady' | 'noResponse';
+  readonly reason: 'nothingRan' | 'notSimulated' | 'replaced' | 'notReady' | 'noResponse';
   readonly objects: readonly ObjectName[];
 }
 
@@ -259,7 +260,7 @@ export interface ImportSummary {
   readonly kubernetesVersion: KubernetesVersion;
   /** The minor version of the newest kubelet in the files, such as `1.30`. Absent if no Node has one. */
   readonly dumpVersion?: string;
-  /** The folders with a kustomization that no other one includes. */
+  /** The folders with a kustomization that can be built. Those that no other one includes come first. */
   readonly kustomizations: readonly string[];
   /** The manifests that no kustomization lists. Absent if there are none, or if no kustomization was built. */
   readonly otherFiles?: readonly { readonly path: string; readonly isImported: boolean }[];

@@ -40,6 +40,20 @@ patches:
     ]);
   });
 
+  test('runs an overlay that another extends, unless only that other one is given', async () => {
+    const folder = folderOf({
+      ...files,
+      'eu/kustomization.yaml': files['prod/kustomization.yaml'].replace('base', 'prod').replace('wbe', 'web'),
+    });
+    const { code, out } = await checkFolder(folder, '--json');
+    expect([code, JSON.parse(out).kustomizations.map((one: { folder: string }) => one.folder)]).toEqual([
+      1,
+      ['dev', 'eu', 'prod'],
+    ]);
+    expect((await checkFolder(folder, join(folder, 'eu'))).code).toBe(0);
+    expect((await checkFolder(folder, '--kustomization', 'prod')).code).toBe(1);
+  });
+
   test('runs only the chosen one, and names the others', async () => {
     const run = await checkFolder(folderOf(files), '--kustomization', 'dev');
     expect(run).toMatchObject({ code: 0, out: saying('Not checked: prod.') });
@@ -131,4 +145,28 @@ test('every skipped file is counted, and --verbose names it', async () => {
 test('a manifest that is named on the command line is checked, whatever its extension', async () => {
   const folder = folderOf({ 'app.yaml': web, 'service.tmpl': wrongPort });
   expect((await checkFolder(folder, join(folder, 'app.yaml'), join(folder, 'service.tmpl'))).code).toBe(1);
+});
+
+test("an object that another folder replaces wasn't tested", async () => {
+  const folder = folderOf({ 'prod/app.yaml': web.replace('1.27', '1.26'), 'staging/app.yaml': web });
+  expect(await checkFolder(folder)).toMatchObject({ code: 3, out: saying('check one at a time') });
+  expect((await checkFolder(folderOf({ 'a.yaml': web.replace('1.27', '1.26'), 'b.yaml': web }))).code).toBe(0);
+});
+
+test('manifests beside a dump are also checked as they are written', async () => {
+  const dump = core('Node', 'a', 'status: {capacity: {cpu: 4, memory: 8Gi}}');
+  const check = (text: string) => checkFolder(folderOf({ 'app.yaml': joined(web, text), 'debug/nodes.yaml': dump }));
+  expect(await check(wrongPort)).toMatchObject({ code: 1, out: saying('the manifests: Failed app.yaml:') });
+  expect((await check(service)).code).toBe(0);
+});
+
+test("a chart's other values file isn't silently ignored", async () => {
+  const folder = folderOf({
+    'Chart.yaml': 'apiVersion: v2\nname: web\nversion: 1.0.0\n',
+    'templates/app.yaml': web,
+    'values-prod.yaml': 'replicas: 3',
+  });
+  expect((await checkFolder(folder)).code).toBe(0);
+  const named = await checkFolder(folder, folder, join(folder, 'values-prod.yaml'));
+  expect(named).toMatchObject({ code: 2, out: saying('helm template --values') });
 });

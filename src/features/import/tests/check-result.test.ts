@@ -79,6 +79,12 @@ test.each([
   ],
   ['a finished Job', job('["true"]')],
   ['a Job that was deleted when it finished', job('["true"]', 'ttlSecondsAfterFinished: 0')],
+  [
+    'an exported Job',
+    job('["true"]', 'selector: {matchLabels: {controller-uid: a1}}')
+      .replace('name: count}', 'name: count, uid: a1}')
+      .replace('template:', '$&\n    metadata: {labels: {controller-uid: a1}}'),
+  ],
   ['a suspended Job', job('["true"]', 'suspend: true')],
   ['a custom resource that only configures', joined(nginx, custom('Certificate', '{}'))],
 ])('%s passes', async (_, text) => {
@@ -128,4 +134,10 @@ test.each([
 ])('an exported manifest with %s is checked as it is written', async (_, text) => {
   expect(await check(joined(text, wrongPort))).toMatchObject({ code: 1, out: expect.stringContaining('targetPort') });
   expect(await check(joined(text, service))).toMatchObject({ code: 0 });
+});
+
+test("a pod that wasn't Ready fails a dump that has no Nodes", async () => {
+  const owner = ', ownerReferences: [{apiVersion: apps/v1, kind: ReplicaSet, name: web-a, uid: c3, controller: true}]';
+  const run = await check(pod(owner).replace('"True"', '"False"'));
+  expect(run).toMatchObject({ code: 1, out: expect.stringContaining("web-1 wasn't Ready in the dump") });
 });

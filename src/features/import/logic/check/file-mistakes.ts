@@ -79,11 +79,14 @@ function stillHolds({ rule, sides: [{ object, field = [], value }] }: Mistake, c
 
 /** The rejections, and the mistakes that the running cluster can't show. */
 export const fileMistakes = (
-  { problems, written, app, repeatedKeys = [] }: ImportSummary,
+  { problems, written, app, limitations, repeatedKeys = [] }: ImportSummary,
   cluster: Cluster,
 ): Mistake[] => [
   ...rejectionsIn(problems),
   ...repeatedKeys,
+  ...limitations
+    .filter(({ code, detail }) => code === 'pod-not-ready' && detail)
+    .map(({ object }): Mistake => ({ rule: 'unexplained', variant: 'dumped', sides: [{ object }] })),
   ...[...(written?.mistakes ?? []), ...(app?.secretMistakes ?? [])]
     .filter((one) => stillHolds(one, cluster))
     .map((one): Mistake => (one.rule.startsWith('image') ? { ...one, causes: ['image'] } : one)),

@@ -15,6 +15,7 @@ import { lacksFiles, selectedBy, type Workload, workloadsIn } from '../../../../
 import { isFatalProbe } from '../../../../read-cluster/not-ready.ts';
 import { isReady } from '../../../../read-cluster/objects.ts';
 import { isInImitation } from '../app/unsupported.ts';
+import { NOT_READY_GATE } from '../running.ts';
 import type { AppOutcome } from '../types.ts';
 
 type Limits = NonNullable<AppOutcome['limits']>;
@@ -62,12 +63,15 @@ function* failingWorkloads(cluster: Cluster, problems: readonly Problem[]): Gene
     const app = shortLabel(nameOf(workload.object));
     // A generated pod name means nothing once the run is over.
     const values = { ...summary.values, app, pod: workload.object.kind === 'Pod' ? app : undefined };
+    const quoted = (problem.cause.quotes === 'log' && lastRun?.lastLogLine) || (detail ?? workload.trouble?.progress);
+    const wasDumped = quoted?.includes(NOT_READY_GATE);
     yield {
       rule: 'unexplained',
+      variant: wasDumped ? 'dumped' : undefined,
       symptom: (own.find(({ symptom }) => symptom === 'jobFailed') ?? problem).symptom as Symptom,
       problem: { ...summary, values },
       sides: [...new Set([workload, culprit])].map(({ object }) => ({ object: nameOf(object) })),
-      detail: (problem.cause.quotes === 'log' && lastRun?.lastLogLine) || (detail ?? workload.trouble?.progress),
+      detail: wasDumped ? undefined : quoted,
       assumes: assumptionOf(cluster, root, culprit),
     };
   }

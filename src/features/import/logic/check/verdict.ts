@@ -6,6 +6,7 @@ import { targetsOf } from '../../../../diagnosis/routes.ts';
 import { nameOf, present } from '../../../../diagnosis/sides.ts';
 import { type Say, shortLabel } from '../../../../diagnosis/words.ts';
 import { selectedBy, type Workload, workloadsIn } from '../../../../diagnosis/workloads.ts';
+import { isOneOf } from '../../../../protocol/collections.ts';
 import { isReady, isTrue } from '../../../../read-cluster/objects.ts';
 import type { KubeObject } from '../../../../simulation/apimachinery/meta.ts';
 import type { Doubt, ImportResult, Verdict } from '../types.ts';
@@ -37,6 +38,7 @@ function isUnanswerable(cluster: Cluster, stream: Stream): boolean {
 function doubtsIn(cluster: Cluster, { summary, mistakes = [], requests, readyPods }: ImportResult): Doubt[] {
   const workloads = workloadsIn(cluster);
   const custom = summary.limitations.filter(({ hasPods }) => hasPods).map(({ object }) => object);
+  const replaced = mistakes.filter(({ rule, variant }) => rule === 'duplicate' && variant).flatMap(objectsIn);
   const stuck = workloads.filter((one) => isStuck(one, mistakes)).map(({ object }) => nameOf(object));
   // A Job's `ttlSecondsAfterFinished` may have deleted it, so the files say whether there was one.
   const jobs = summary.found.find(({ kind }) => kind === 'Job')?.count ?? 0;
@@ -46,6 +48,7 @@ function doubtsIn(cluster: Cluster, { summary, mistakes = [], requests, readyPod
   return present<Doubt>(
     !hasRun && custom.length + stuck.length === 0 && { reason: 'nothingRan', objects: [] },
     custom.length > 0 && { reason: 'notSimulated', objects: custom },
+    replaced.length > 0 && { reason: 'replaced', objects: replaced },
     stuck.length > 0 && { reason: 'notReady', objects: stuck },
     isSilent && { reason: 'noResponse', objects: summary.app!.entrances.map(({ object }) => object) },
   );
@@ -71,6 +74,6 @@ export function doubtWords({ doubts, assumes }: Verdict, say: Say, nodeOptions: 
   });
   const [context, first] = [assumes?.replace('completeCall', 'complete') ?? 'none', doubts[0]?.reason];
   // Requests fail anyway if the pods behind them can't run.
-  const key = first === 'nothingRan' || first === 'notSimulated' ? first : 'fix';
+  const key = isOneOf(first, 'nothingRan', 'notSimulated', 'replaced') ? first : 'fix';
   return [reasons, say(`advice.${key}`, { context, nodeOptions })];
 }

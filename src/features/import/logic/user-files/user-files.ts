@@ -46,6 +46,10 @@ function intendedName({ kind, name, namespace = 'default' }: ObjectName): Object
   return { kind: meant?.kind ?? kind, name, ...(meant?.namespaced !== false && { namespace }) };
 }
 
+const isInOtherFolder = (a: Found, b: Found): boolean =>
+  keyOf(nameOf(a.object)) === keyOf(nameOf(b.object)) &&
+  a.path.replace(/[^/\\]*$/, '') !== b.path.replace(/[^/\\]*$/, '');
+
 /** What each document is called, even if it can't be parsed or lacks its `apiVersion`. */
 const namesIn = ({ text }: ImportFile): ObjectName[] =>
   decodeAll(text).flatMap(({ document }) => {
@@ -124,6 +128,11 @@ export class UserFiles {
     const kind = builtInKind(object);
     if (kind) setScope(object, kind.namespaced);
     const name = intendedName(nameOf(object));
+    // An exported Job runs again, with the selector that its cluster generated.
+    if (isKind(object, 'Job') && !controllerOf(object))
+      for (const one of [object, original.object]) Reflect.deleteProperty(one, 'status');
+    if (isKind(object, 'Job') && object.metadata.uid && object.spec?.selector)
+      for (const one of [object, original.object]) one.spec.manualSelector = true;
     const rejections: Rejection[] = joinedAt
       ? [{ line: joinedAt, message: 'Another object follows without ---.', hint: { code: 'separator' } }]
       : rejectionsOf(object, definitions, release);
@@ -151,13 +160,11 @@ export class UserFiles {
     if (this.applied.has(keyOf(name)) && JSON.stringify(this.applied.get(keyOf(name))) !== JSON.stringify(object))
       this.mistakes.push({
         rule: 'duplicate',
+        variant: name.namespace && this.accepted.some((one) => isInOtherFolder(one, found)) ? 'folders' : undefined,
         sides: [{ object: name, field: ['metadata', 'name'] }],
         assumes: 'intent',
       });
     this.applied.set(keyOf(name), copyOf(object));
-    // kubectl would run an exported Job again, whatever its status says.
-    if (isKind(object, 'Job') && !controllerOf(object))
-      for (const one of [found, original]) Reflect.deleteProperty(one.object, 'status');
     this.accepted.push(found);
     this.withValues.push(original);
     if (!isKind(object, 'Secret')) return;

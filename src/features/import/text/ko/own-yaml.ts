@@ -71,6 +71,7 @@ export const ownYaml: Translation<typeof english> = {
     reason: {
       nothingRan: '실행된 파드가 없어 아무것도 테스트하지 못했습니다.',
       notSimulated: 'Kubeglass는 {{names}}의 파드를 실행할 수 없습니다.',
+      replaced: '여러 폴더에 {{names}} 정의가 있어 마지막 정의만 실행했습니다.',
       notReady: '{{names}}의 파드가 실패했거나 Ready 상태가 되지 못했습니다.',
       noResponse: '{{names}}에 보낸 요청이 하나도 성공하지 못했습니다.',
     },
@@ -78,6 +79,7 @@ export const ownYaml: Translation<typeof english> = {
       nothingRan:
         'Kubeglass는 디플로이먼트, 잡 같은 기본 워크로드만 실행합니다. 이런 워크로드가 있는 파일을 포함하세요.',
       notSimulated: '커스텀 리소스의 파드를 테스트하려면 파드 템플릿을 디플로이먼트에 넣어 확인하세요.',
+      replaced: '폴더마다 환경이 다르다면 한 번에 하나씩 확인하세요.',
       fix: '의심되는 실수를 살펴보세요. 파일이 올바르다면 앱에 필요한 것이 Kubeglass에 없는 것이므로 실제 클러스터에서 테스트하세요.',
       fix_none:
         'Kubeglass가 원인을 찾지 못했습니다. `paused` 같은 설정이 있는지 확인하거나 실제 클러스터에서 테스트하세요.',

@@ -44,6 +44,8 @@ export const fileRules = {
     text: 'Kubeglass가 원인이 되는 필드를 찾지 못했습니다.',
     title_zero: '{{other}}(으)로 가는 요청이 실패합니다.',
     text_zero: '{{object}}이(가) `replicas: 0`입니다.',
+    title_dumped: '덤프에서 {{object}} 상태가 Ready가 아니었습니다.',
+    text_dumped: '이유를 보려면 실제 클러스터에서 `kubectl describe`를 실행하세요.',
     title_call: '{{object}}에서 {{host}}에 연결할 수 없습니다.',
   },
   unreadable: {
