@@ -22,7 +22,7 @@ const CHANGED = [
 afterEach(() => vi.restoreAllMocks());
 
 describe('print', () => {
-  it.each(CHANGED)('disables %j', (line, expected) => {
+  it.each(CHANGED)('disables case %#', (line, expected) => {
     expect(printed(() => print(['first', line]))).toBe(`first\n${expected}`);
     expect(printed(() => printError([line]), 'error')).toBe(expected);
   });

@@ -77,7 +77,7 @@ test.each([
   '`x`',
   'x\n```\n<b>\n````\n<b>',
   '~~~ &amp; \\',
-])('%j stays text in both languages', (text) => {
+])('case %# stays text in both languages', (text) => {
   for (const say of [sayInEnglish, sayerOf(korean)]) {
     const [plain, report] = [reportWith('PLAIN', say), reportWith(text, say)];
     if (say === sayInEnglish) expect(markupOf(report)).toEqual(markupOf(plain));

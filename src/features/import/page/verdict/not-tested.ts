@@ -25,22 +25,22 @@ function ownNotes({ run: { summary }, cluster, language }: Evidence): string[] {
   ];
 }
 
+const otherOverlays = ({ summary: { kustomizations }, choices }: Evidence['run']): string[] =>
+  kustomizations.filter((one) => one !== (choices.kustomization ?? kustomizations[0]));
+
 /** What this run can't vouch for. What concerns one field comes before what is general. */
 export function notTestedIn(evidence: Evidence): string[] {
   const { run, review, language } = evidence;
   const { summary, files } = run;
   const [t, tImport] = [translate('ownYaml', language), translate('importing', language)];
-  const { app, written, limitations, secretsReplaced, found, kustomizations, otherFiles = [] } = summary;
+  const { app, written, limitations, secretsReplaced, found, otherFiles = [] } = summary;
   const pods = objectsOf(store().world, 'pods').filter(runsStandIn);
-  const images = [
-    ...new Set(
-      pods.flatMap((pod) =>
-        statusesOf(pod)
-          .filter(isStandIn)
-          .map((status) => specOf(pod, status).image),
-      ),
-    ),
-  ];
+  const specs = pods.flatMap((pod) =>
+    statusesOf(pod)
+      .filter(isStandIn)
+      .map((status) => specOf(pod, status)),
+  );
+  const images = [...new Set(specs.map(({ image }) => image))];
   const about = (
     key: 'standIns' | 'simulated' | 'workloads' | 'paths' | 'overlays' | 'leftOut' | 'certificates',
     names: readonly string[],
@@ -50,19 +50,12 @@ export function notTestedIn(evidence: Evidence): string[] {
       object.spec.type === 'LoadBalancer' &&
       entryOf(store().world, `services/${object.metadata.namespace}/${object.metadata.name}`, files),
   );
-  const hasProbes = pods.some((pod) =>
-    statusesOf(pod).some(
-      (status) => isStandIn(status) && Object.keys(specOf(pod, status)).some((key) => key.endsWith('Probe')),
-    ),
-  );
+  const hasProbes = specs.flatMap(Object.keys).some((key) => key.endsWith('Probe'));
   const ingresses = objectsOf(store().world, 'ingresses');
   const has = (kinds: RegExp): boolean => found.some(({ kind }) => kinds.test(kind));
   return compact(
     !written && t('notTested.dump'),
-    about(
-      'overlays',
-      kustomizations.filter((one) => one !== (run.choices.kustomization ?? kustomizations[0])),
-    ),
+    about('overlays', otherOverlays(run)),
     ...ownNotes(evidence),
     about('standIns', images.length > 0 ? images : (app?.standIns ?? []).map(({ image }) => image)),
     app ? about('workloads', review.untested.map(shortName)) : t('notTested.requests'),
