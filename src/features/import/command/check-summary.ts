@@ -7,7 +7,7 @@ import { replacementTexts } from '../logic/app/review.ts';
 import { resultTexts } from '../logic/check/english.ts';
 import { isNote } from '../logic/check/file-mistakes.ts';
 import { doubtWords } from '../logic/check/verdict.ts';
-import type { ImportOptions, ImportResult, Verdict } from '../logic/types.ts';
+import { type ImportOptions, type ImportResult, MAX_APP_PODS, type Verdict } from '../logic/types.ts';
 import { type Finding, findingLines, type Note } from './check-report.ts';
 import { importLines } from './import-text.ts';
 import { type SkippedFile, skippedLines } from './skipped-files.ts';
@@ -88,6 +88,9 @@ function runLines(run: Run, options: ImportOptions, isVerbose: boolean): string[
   const sentences = present(
     ...summary.problems.filter(isNote).map(({ message }) => message),
     !summary.written && 'The input is a dump, so stand-ins replaced all images, and unknown fields were removed.',
+    summary.written &&
+      !summary.app &&
+      `With more than ${MAX_APP_PODS} pods, stand-ins replace all images and there are no users.`,
     requests
       ? `${requests.succeeded} of ${requests.succeeded + requests.failed} requests from simulated users succeeded (${listText(targets)}).`
       : 'No users sent requests.',
@@ -111,7 +114,9 @@ function assumptionsOf(runs: readonly Run[], isVerbose: boolean): string {
       /^(unknown-kind|operator|webhook)$/.test(code) ? shortLabel(object) : [],
     ),
   );
+  const jobs = allOf(runs, ({ result }) => result.summary.verdict!.unfinished?.map(shortLabel) ?? []);
   const clauses = present(
+    jobs.length > 0 && `that what was still running finishes successfully (${named(jobs)})`,
     added.length > 0 && `that your cluster has what Kubeglass added (${named(added)})`,
     unrun.length > 0 && `that what Kubeglass can't simulate works (${named(unrun)})`,
     runs.some(({ result }) => result.summary.problems.some(({ message }) => message.startsWith('Kubeglass ignored'))) &&

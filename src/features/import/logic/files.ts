@@ -110,8 +110,11 @@ function fieldsOf(text: string): Kustomization {
 }
 
 function includedPaths({ path, text }: ImportFile): string[] {
-  const { resources, bases, components } = fieldsOf(text);
-  return [resources, bases, components].flat().map((entry) => normalize(`${folderOf(path)}/${String(entry)}`));
+  const { resources, bases, components, patches, patchesStrategicMerge } = fieldsOf(text);
+  const patchFiles = [patches].flat().map((patch) => patch?.path);
+  return [resources, bases, components, patchFiles, patchesStrategicMerge]
+    .flat()
+    .map((entry) => normalize(`${folderOf(path)}/${String(entry)}`));
 }
 
 function build(

@@ -1,7 +1,8 @@
 // Estimates what an import's objects grow into when they run.
 import type { Container } from 'kubernetes-types/core/v1.d.ts';
+import { MAX_PODS } from '../../../protocol/scenarios/topology.ts';
 import { controllerOf, type KubeObject } from '../../../simulation/apimachinery/meta.ts';
-import { keyOf, nameOf } from '../../../simulation/cluster/commands/import-objects.ts';
+import { isKind, keyOf, nameOf } from '../../../simulation/cluster/commands/import-objects.ts';
 import { expandedSize } from '../../../yaml/expanded-size.ts';
 import { containersOf, type Inventory, podSpecOf } from './objects.ts';
 
@@ -44,3 +45,8 @@ export function substitutedLength({ env = [], command = [], args = [] }: Contain
   const variables = env.map(({ name, value = ' ' }) => lengths.set(name, lengthOf(value)).get(name)!);
   return [...variables, ...[...command, ...args].map(lengthOf)].reduce((sum, length) => sum + length, 0);
 }
+
+/** Whether the simulated API server would reject an object for a number of pods that a real one accepts. */
+export const asksTooMuch = (object: KubeObject): boolean =>
+  isKind(object, object.kind) &&
+  ['replicas', 'maxReplicas', 'parallelism', 'completions'].some((field) => object.spec?.[field] > MAX_PODS);

@@ -29,7 +29,7 @@ import { idOf } from './app/workloads.ts';
 import { forCreation, simulatePodSpecs } from './clean.ts';
 import { isDumped } from './dump.ts';
 import { type Manifests, manifestsIn } from './files.ts';
-import { countPods, substitutedLength } from './growth.ts';
+import { asksTooMuch, countPods, substitutedLength } from './growth.ts';
 import { nodesOfShape } from './node-pools.ts';
 import { takeNodes, topologyOf } from './nodes.ts';
 import { containersOf, Inventory, podSpecOf } from './objects.ts';
@@ -88,6 +88,7 @@ export function planImport(
   const files = options.asWritten ? texts.map((file) => readAsMeant(file, problems)) : texts;
   if (expandedLength(files) > IMPORT_LIMITS.characters) return tooLarge('characters');
   const found = files.flatMap((file) => readObjects(file, problems));
+  if (found.some(({ object }) => asksTooMuch(object))) return tooLarge('pods');
   if (found.length > 0) return planObjects(found, { ...manifests, files }, inventory, options);
   const isKubeconfig = problems.some(({ message }) => message === KUBECONFIG_MESSAGE);
   if (hasChart || isKubeconfig) return { code: hasChart ? 'helm-chart' : 'kubeconfig', problems };

@@ -241,6 +241,8 @@ export interface Verdict {
   readonly doubts: readonly Doubt[];
   /** What the first suspected mistake that made something fail depends on. */
   readonly assumes?: Assumption | undefined;
+  /** The Jobs that were still running when the run ended. */
+  readonly unfinished?: readonly ObjectName[];
 }
 
 export interface ImportSummary {

@@ -65,6 +65,18 @@ patches:
     expect(run.out).not.toContain('No mistakes');
   });
 
+  test('names the file of a document without a kind', async () => {
+    const run = await checkFolder(folderOf({ ...files, 'base/app.yaml': joined(web, 'metadata: {name: a}\n') }));
+    expect(run).toMatchObject({ code: 2, error: saying("from 'app.yaml': missing kind") });
+  });
+
+  test("doesn't run a patch from another folder as a manifest", async () => {
+    const prod = 'resources: [../base]\npatches: [{path: ../patches/two.yaml}]';
+    const patch = core('Deployment', 'web', 'spec: {replicas: 2}').replace('v1', 'apps/v1');
+    const run = await checkFolder(folderOf({ ...files, 'prod/kustomization.yaml': prod, 'patches/two.yaml': patch }));
+    expect(run).toMatchObject({ code: 0, out: saying('2 Ready pods') });
+  });
+
   test('names a manifest that none of them lists', async () => {
     const folder = folderOf({
       ...files,

@@ -69,6 +69,7 @@ test.each([
   ["a CronJob that isn't due", cronJob('0 3 1 1 *')],
   ['a CronJob that is due', cronJob('* * * * *')],
   ['zero replicas', ownImage.replace('spec:', '$&\n  replicas: 0')],
+  ['zero replicas with a suspected image', deployment('', '', 'ngnix').replace('spec:', '$&\n  replicas: 0')],
   ['zero replicas behind a Service', joined(ownImage.replace('spec:', '$&\n  replicas: 0'), service)],
   [
     'a Service for one pod of a StatefulSet with zero replicas',
@@ -110,6 +111,16 @@ test('a pass names what it assumed', async () => {
   expect((await check(text)).out).toMatch(
     /No mistakes found, assuming .*\(Secret login\), and .*\(Certificate web\)\.$/,
   );
+});
+
+test('a pass names a Job that is still running', async () => {
+  expect((await check(job('[sleep, "900"]'))).out).toMatch(/No mistakes found, assuming .*\(Job count\)\.$/);
+});
+
+test("a number of pods that only Kubeglass can't accept is too large, and no failure", async () => {
+  const spec = 'spec: {scaleTargetRef: {apiVersion: apps/v1, kind: Deployment, name: web}, maxReplicas: 1000000}';
+  const text = joined(nginx, core('HorizontalPodAutoscaler', 'web', spec).replace('v1', 'autoscaling/v2'));
+  expect(await check(text)).toMatchObject({ code: 2, error: expect.stringContaining('lower their replicas') });
 });
 
 const exported = (text: string) => text.replace('name: web', '$&\n  uid: a1\n  resourceVersion: "7"');

@@ -8,6 +8,7 @@ import { type Say, shortLabel } from '../../../../diagnosis/words.ts';
 import { selectedBy, type Workload, workloadsIn } from '../../../../diagnosis/workloads.ts';
 import { isOneOf } from '../../../../protocol/collections.ts';
 import { isReady, isTrue } from '../../../../read-cluster/objects.ts';
+import { controllerOf } from '../../../../read-cluster/owners.ts';
 import type { KubeObject } from '../../../../simulation/apimachinery/meta.ts';
 import type { Doubt, ImportResult, Verdict } from '../types.ts';
 
@@ -22,6 +23,7 @@ const hasWorked = ({ object, pods }: Workload): boolean => isTrue(object, 'Compl
 
 function isStuck(workload: Workload, mistakes: readonly Mistake[]): boolean {
   const { object, pods } = workload;
+  if (isIdle(workload) && !object.status?.lastScheduleTime) return false;
   // A DaemonSet may be for other nodes.
   if (!hasWorked(workload) && !isIdle(workload) && object.status?.desiredNumberScheduled !== 0) return true;
   // A Job or a rollout may have started a pod just now, so one that isn't Ready counts only with a finding.
@@ -59,7 +61,11 @@ export function verdictOf(cluster: Cluster, run: ImportResult): Verdict {
   if (run.mistakes!.some(({ assumes }) => !assumes)) return { result: 'failed', doubts: [] };
   const doubts = doubtsIn(cluster, run);
   const assumes = run.mistakes!.find(({ symptom }) => symptom)?.assumes;
-  return { result: doubts.length > 0 ? 'couldNotTell' : 'passed', doubts, assumes };
+  const unfinished = cluster
+    .own('Job')
+    .filter((job) => job.status?.active && !controllerOf(job))
+    .map(nameOf);
+  return { result: doubts.length > 0 ? 'couldNotTell' : 'passed', doubts, assumes, unfinished };
 }
 
 /**

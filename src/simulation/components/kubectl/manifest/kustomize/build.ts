@@ -77,7 +77,11 @@ function resourcesAt(session: Build, folders: Folders, path: string): readonly R
   if (text === undefined) return included(session, folders, path);
   return documentsOf(text).flatMap((one) => {
     if ('error' in one) return accumulationError(`accumulating resources from '${path}': ${one.error}`);
-    return one.value === null ? [] : [{ object: one.value as KubeObject, hashed: false }];
+    if (one.value === null) return [];
+    const object = one.value as KubeObject;
+    const missing = (['kind', 'apiVersion'] as const).find((field) => typeof object[field] !== 'string');
+    if (missing) accumulationError(`accumulating resources from '${path}': missing ${missing} in object`);
+    return [{ object, hashed: false }];
   });
 }
 
