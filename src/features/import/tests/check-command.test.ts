@@ -187,3 +187,9 @@ test('a fix names every edit that was tested with it', async () => {
     /Fix: Change 256m to 256Mi \(units.yaml:\d+\)\. Change 128m to 128Mi \(units.yaml:\d+\)\. Tested/,
   );
 });
+
+test("the manual's CI recipe installs the Node.js version that the package needs", () => {
+  const read = (path: string) => readFileSync(new URL(`../../../../${path}`, import.meta.url), 'utf8');
+  const [, version] = /setup-node@.*\n *with:\n *node-version: (\d+)/.exec(read('docs/CHECK.md'))!;
+  expect(JSON.parse(read('package.json')).engines.node).toBe(`>=${version}`);
+});
