@@ -175,7 +175,7 @@ export const importTable: readonly Room[] = [
   {
     room: 'hosts/node',
     mayImport: ['session/**', 'simulation/cluster', 'protocol', 'yaml'],
-    packages: ['node:', 'hono', '@hono/node-server', '@peculiar/x509', 'reflect-metadata', 'ws'],
+    packages: ['node:', 'hono', '@hono/node-server', '@peculiar/x509', 'reflect-metadata', 'ws', 'env-paths'],
   },
   { room: 'hosts/*', mayImport: ['simulation/cluster', 'protocol'], packages: ['node:'] },
   { room: 'app/i18n', mayImport: ['protocol/korean', 'protocol/time.ts'], packages: ['i18next', 'react'] },

@@ -1,3 +1,4 @@
+import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { TestUserConfig } from 'vitest/config';
 import { v8Flags } from '../../scripts/checks/v8-flags.ts';
@@ -12,6 +13,8 @@ export const plugins = isWatching ? [] : [simulationBundle];
 export const nodeTests = {
   root: join(import.meta.dirname, '../..'),
   setupFiles: ['tests/harness/setup.ts', ...(isWatching ? ['src/simulation/cluster/preload.ts'] : [])],
+  // Child processes inherit this, so no server that a test starts saves a class in the user's data folder.
+  env: { KUBEGLASS_DATA_HOME: join(tmpdir(), `kubeglass-tests-${process.pid}`) },
   pool: 'forks',
   // Test files share a worker's modules, so the simulation and the browser start once for each worker.
   isolate: false,

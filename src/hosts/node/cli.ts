@@ -14,8 +14,9 @@ const jobs = import.meta.glob<JobFile>('../../features/*/logic/*.job.ts');
 /** Runs `kubeglass serve …`. `appFolder` contains the built page. */
 export async function serve(argv: readonly string[], appFolder: string): Promise<void> {
   const { main } = await import('./main.ts');
+  const { classesFolder } = await import('./data/saved-classes.ts');
   const loaded = await Promise.all(Object.values(plugins).map(async (load) => (await load()).plugin));
-  await main(argv, appFolder, loaded);
+  await main(argv, appFolder, loaded, classesFolder());
 }
 
 /** Runs a feature's command, and returns its exit code. */

@@ -1,6 +1,7 @@
-import { statSync, readFileSync, writeFileSync } from 'node:fs';
+import { closeSync, statSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { readYaml } from '../../yaml/index.ts';
+import { openPrivate } from './data/private-file.ts';
 
 const reasons: Readonly<Record<string, (path: string) => string>> = {
   ENOENT: (path) => `there is no folder ${dirname(path)}`,
@@ -19,7 +20,9 @@ export function writeKubeconfig(path: string, text: string): void {
       `--kubeconfig ${path}: contains other clusters, which would be lost: ${others.join(', ')}. Choose a new file; KUBECONFIG=${path}:NEW lets kubectl see both`,
     );
   try {
-    writeFileSync(path, text, { mode: 0o600 });
+    const descriptor = openPrivate(path, 'w');
+    writeFileSync(descriptor, text);
+    closeSync(descriptor);
   } catch (error) {
     const { code = '', message } = error as NodeJS.ErrnoException;
     throw new Error(`--kubeconfig ${path}: ${reasons[code]?.(path) ?? message}`, { cause: error });

@@ -1,5 +1,6 @@
 import { outsideAddress, outsideNames, urlOf } from './address.ts';
 import { DataDirectory } from './data/data-directory.ts';
+import { openClass } from './data/saved-classes.ts';
 import { writeKubeconfig } from './kubeconfig-file.ts';
 import { kubeconfigFor } from './kubeconfig.ts';
 import { parseServeOptions, type ServeOptions, UsageError } from './options.ts';
@@ -58,22 +59,40 @@ async function open(
   return server;
 }
 
+/** Opens the directory that the session is saved in, if there is one. `note` is for the startup message. */
+function openData(options: ServeOptions, classesFolder: string | undefined): { data?: DataDirectory; note?: string } {
+  if (options.data?.path !== undefined) return { data: new DataDirectory(options.data.path, options) };
+  if (!options.class) return {};
+  if (!options.data || !classesFolder) return { note: "This class isn't saved, so it ends when the server stops" };
+  try {
+    return openClass(classesFolder, options);
+  } catch (error) {
+    const remedy = 'Add --new-class for a new class, --data DIR to save elsewhere, or --no-save to save nothing';
+    throw new Error(`${(error as Error).message.replace(/^--data /, '')}\n${remedy}`, { cause: error });
+  }
+}
+
+const tokenNote = (url: string, token: string): string =>
+  `This session is protected, so changes require a token. Admin's link (keep it secret): ${url}/?token=${token}`;
+
 /**
  * Runs `kubeglass serve …`. `appFolder` contains the built page. Resolves once the server is listening. On failure,
- * prints the reason and resolves with undefined.
+ * prints the reason and resolves with undefined. Without `classesFolder`, only `--data` saves a class.
  */
 export async function main(
   argv: readonly string[],
   appFolder: string,
   plugins: readonly ServerPlugin[] = [],
+  classesFolder?: string,
 ): Promise<RunningServer | undefined> {
   try {
     const given = parseServeOptions(argv);
-    const data = given.data && new DataDirectory(given.data.path, given);
+    const { data, note } = openData(given, classesFolder);
     if (data) process.once('exit', () => data.close());
     const options = data?.options ?? given;
     const server = await open(options, { appFolder, onCrash, plugins }, data);
-    console.log(greeting(server, options) + (data ? `\n${data.summary}` : ''));
+    const link = !options.class && options.token !== given.token && tokenNote(server.url, options.token!);
+    console.log([greeting(server, options), link, data?.summary, note].filter(Boolean).join('\n'));
     return server;
   } catch (error) {
     printError(`kubeglass: ${(error as Error).message}`.split('\n'));

@@ -65,6 +65,8 @@ export const flags = {
   seed: { type: 'string' },
   scenario: { type: 'string' },
   data: { type: 'string' },
+  'new-class': { type: 'boolean', default: false },
+  'no-save': { type: 'boolean', default: false },
   kubeconfig: { type: 'string' },
   headless: { type: 'boolean', default: false },
   'framed-by': { type: 'string' },
@@ -76,6 +78,11 @@ export function parseServeOptions(argv: readonly string[]): ServeOptions {
   if (positionals.length > 1 || (positionals[0] ?? 'serve') !== 'serve')
     throw new UsageError(`${positionals.join(' ')}: unknown command`);
   if (values.data === '') throw new UsageError('--data: requires a directory, such as --data my-class');
+  const hasData = values.data !== undefined;
+  if (values['no-save'] && hasData) throw new UsageError('--no-save: cannot be combined with --data');
+  if (values['new-class'] && hasData)
+    throw new UsageError('--new-class: with --data, choose another directory instead');
+  if (values['new-class'] && !values.class) throw new UsageError('--new-class: requires --class');
   refuseOpenDoor(values.host, values.token, values.class);
   return {
     host: values.host,
@@ -85,7 +92,7 @@ export function parseServeOptions(argv: readonly string[]): ServeOptions {
     port: whole('port', values.port ?? '8001', 0, 65_535),
     speed: speedOf(values.speed ?? '1'),
     session: sessionOf(values),
-    data: dataOptionsOf(values),
+    data: hasData || (values.class && !values['no-save']) ? dataOptionsOf(values, values['new-class']) : undefined,
     headless: values.headless,
     kubeconfig: values.kubeconfig,
     framedBy: framersIn(values['framed-by'], values.headless),

@@ -1,5 +1,5 @@
-import { mkdirSync } from 'node:fs';
-import { join } from 'node:path';
+import { mkdirSync, rmdirSync, statSync } from 'node:fs';
+import { dirname, join, resolve } from 'node:path';
 import { otherVersion, thisEngine } from '../../../protocol/sessions/engine.ts';
 import { SECOND_US } from '../../../protocol/time.ts';
 import type { Identity } from '../auth/certificates.ts';
@@ -39,7 +39,7 @@ function problemWith(path: string, error: unknown): Error {
 const warn = (text: string): void => console.error(`serve: --data: ${text}`);
 
 /**
- * The directory of `--data`. Construct it, start a server with its `options` and `surroundings`, and then call
+ * The directory of a saved session. Construct it, start a server with its `options` and `surroundings`, and then call
  * `record`. The journal isn't changed until then. Errors say what to do.
  */
 export class DataDirectory implements PluginStorage {
@@ -51,6 +51,9 @@ export class DataDirectory implements PluginStorage {
   private readonly file: LogFile<JournalRecord>;
   private readonly saved: Saved;
   private readonly settings: Settings | undefined;
+  private readonly lastUsed: Date | undefined;
+  /** The outermost directory that didn't exist before. */
+  private readonly created: string | undefined;
   private unlock: (() => void) | undefined;
   private host: ServerHost | undefined;
   private journal: Journal | undefined;
@@ -60,9 +63,10 @@ export class DataDirectory implements PluginStorage {
     this.path = path;
     this.file = new LogFile(join(path, 'journal'));
     try {
-      mkdirSync(path, { recursive: true, mode: 0o700 });
+      this.created = mkdirSync(resolve(path), { recursive: true, mode: 0o700 });
       this.unlock = lockDirectory(path);
       this.saved = restore(this.file.read());
+      this.lastUsed = statSync(this.file.path, { throwIfNoEntry: false })?.mtime;
       this.settings = this.saved.values.get('settings') as Settings | undefined;
       this.options = this.settings ? resumedOptions(options, this.saved, this.settings) : options;
     } catch (error) {
@@ -99,9 +103,13 @@ export class DataDirectory implements PluginStorage {
 
   /** A line for the startup message. */
   get summary(): string {
-    const { session, clock } = this.saved;
-    if (!session) return `Saving the session in ${this.path}`;
+    const { session, clock, values } = this.saved;
+    if (!session) return `Saving ${this.options.class ? 'a new class' : 'the session'} in ${this.path}`;
     const paused = clock?.paused ? '. The clock is paused, as it was before' : '';
+    const { length } = (values.get('class.students') ?? []) as readonly unknown[];
+    const when = this.lastUsed?.toLocaleString('en-US', { dateStyle: 'full', timeStyle: 'short' });
+    if (this.options.class)
+      return `Continuing the class of ${when} (${length} student${length === 1 ? '' : 's'}), saved in ${this.path}${paused}`;
     return `Continuing the session in ${this.path} at ${Math.floor(session.playheadUs / SECOND_US)} s of virtual time${paused}`;
   }
 
@@ -147,6 +155,17 @@ export class DataDirectory implements PluginStorage {
     this.host?.journal?.close();
     this.file.close();
     this.unlock?.();
+    if (!this.journal) this.removeIfEmpty();
+  }
+
+  /** Removes the directories that were created for a server that didn't start. */
+  private removeIfEmpty(): void {
+    try {
+      for (let path = resolve(this.path); this.created && path.length >= this.created.length; path = dirname(path))
+        rmdirSync(path);
+    } catch {
+      // Another server has put something there.
+    }
   }
 
   /** Brings the file up to date with the state at startup. */
@@ -175,7 +194,7 @@ export class DataDirectory implements PluginStorage {
       ...(this.file.tornBytes > 0 ? ['removed an incomplete last record, which no client had a response to'] : []),
       ...(version === undefined ? [] : [`Kubeglass ${version} saved this session; it may replay differently`]),
       ...(isRenewed ? ["the certificates have expired and were replaced, so existing kubeconfigs won't work"] : []),
-      ...(this.settings ? accessWarnings(this.settings, settings) : []),
+      ...(this.settings ? accessWarnings(this.settings, settings, this.saved) : []),
     ];
   }
 }

@@ -13,11 +13,10 @@ import {
   writeFileSync,
 } from 'node:fs';
 import { dirname } from 'node:path';
+import { openPrivate } from './private-file.ts';
 
 const CHECKSUM_LENGTH = 8;
 const NEWLINE = 10;
-/** The file contains Secrets and credentials. */
-const MODE = 0o600;
 
 /** Includes the previous line's checksum, so that a missing or moved line is detected too. */
 const checksumOf = (previous: string, json: string | Buffer): string =>
@@ -62,7 +61,7 @@ export class LogFile<Entry> {
   append(records: readonly Entry[]): void {
     if (this.tornBytes > 0) truncateSync(this.path, this.bytes);
     this.tornBytes = 0;
-    this.descriptor ??= openSync(this.path, 'a', MODE);
+    this.descriptor ??= openPrivate(this.path, 'a');
     writeFileSync(this.descriptor, records.map((record) => this.lineOf(record)).join(''));
   }
 
@@ -78,7 +77,7 @@ export class LogFile<Entry> {
     this.close();
     try {
       this.checksum = '';
-      this.descriptor = openSync(temporary, 'w', MODE);
+      this.descriptor = openPrivate(temporary, 'w');
       for (const record of records) writeFileSync(this.descriptor, this.lineOf(record));
       this.sync();
       this.close();

@@ -3,9 +3,12 @@ import { readFileSync } from 'node:fs';
 import { basename } from 'node:path';
 import { versionNamed } from '../../../protocol/index.ts';
 
-/** The `--data` directory, and which of the given flags overlap with values that a saved session stores. */
+/** Where to save the session, and which of the given flags overlap with values that a saved session stores. */
 export interface DataOptions {
-  readonly path: string;
+  /** The `--data` directory. Undefined for a class that is saved in the default folder. */
+  readonly path: string | undefined;
+  /** `--new-class` */
+  readonly isNew: boolean;
   /** The flags that describe a new cluster, by name. */
   readonly clusterFlags: Readonly<Record<string, string>>;
   readonly hasPort: boolean;
@@ -16,10 +19,9 @@ type Values = Readonly<
   Partial<Record<'data' | 'nodes' | 'zones' | 'seed' | 'scenario' | 'kubernetes-version' | 'port' | 'speed', string>>
 >;
 
-/** Returns undefined without `--data`. The scenario file must be readable. */
-export function dataOptionsOf(values: Values): DataOptions | undefined {
+/** The scenario file must be readable. */
+export function dataOptionsOf(values: Values, isNew: boolean): DataOptions {
   const { data, nodes, zones, seed, scenario, port, speed } = values;
-  if (data === undefined) return undefined;
   const flags = Object.entries({
     nodes,
     zones,
@@ -29,6 +31,7 @@ export function dataOptionsOf(values: Values): DataOptions | undefined {
   });
   return {
     path: data,
+    isNew,
     clusterFlags: Object.fromEntries(flags.filter((flag): flag is [string, string] => flag[1] !== undefined)),
     hasPort: port !== undefined,
     hasSpeed: speed !== undefined,
