@@ -1,5 +1,15 @@
 import { once } from 'node:events';
-import { chmodSync, copyFileSync, existsSync, globSync, mkdtempSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import {
+  chmodSync,
+  copyFileSync,
+  existsSync,
+  globSync,
+  mkdtempSync,
+  readFileSync,
+  rmSync,
+  statSync,
+  writeFileSync,
+} from 'node:fs';
 import { type AddressInfo, createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -57,13 +67,13 @@ const modeOf = (path: string): number => statSync(path).mode & 0o777;
 test('a class is saved, and the same command continues it and says which one it is', async () => {
   const first = await serve('--class');
   expect(first.printed).toContain(`Saving a new class in ${join(home, 'data/classes/default')}/20`);
-  expect(first.printed).toContain('To start a new one instead, add --new-class');
+  expect(first.printed).toContain('To start a new one and keep this one, add --new-class');
   await new Person(first.url).request('POST', 'class/join', { code: first.code, name: 'Ana' });
   await first.stop();
   const second = await serveOnce('--class');
   expect(second).toMatchObject({ code: first.code, token: first.token, folder: first.folder });
   expect(second.printed).toMatch(/Continuing the class of \w+day, \w+ \d+, \d{4} at \d+:\d\d\s[AP]M \(1 student\)/);
-  expect(second.printed).toContain('To start a new class and keep this one, add --new-class');
+  expect(second.printed).toContain('To start a new one and keep this one, add --new-class');
   expect(second.printed).not.toContain('different token');
   expect(modeOf(first.folder)).toBe(0o700);
 });
@@ -72,7 +82,7 @@ test('--new-class keeps the earlier class, and the plain command continues the o
   const first = await serveOnce('--class');
   const second = await serveOnce('--class', '--new-class');
   expect(second.code).not.toBe(first.code);
-  expect(second.printed).toContain(`is kept. To continue that one, use --class --data "${first.folder}"`);
+  expect(second.printed).toContain(`is kept. To continue it, use --class --data "${first.folder}"`);
   expect((await serveOnce('--class')).code).toBe(second.code);
   expect((await serveOnce('--class', '--data', first.folder)).code).toBe(first.code);
   expect((await serveOnce('--class')).code).toBe(first.code);
@@ -81,23 +91,22 @@ test('--new-class keeps the earlier class, and the plain command continues the o
 test('other cluster options and a class that is in use start another class, but not with --data', async () => {
   const first = await serve('--class', '--nodes', '1');
   const other = await serveOnce('--class', '--nodes', '2');
-  expect(other.printed).toContain(`other cluster options. To continue that one, use --class --data "${first.folder}"`);
+  expect(other.printed).toContain(`other cluster options. To continue it, use --class --data "${first.folder}"`);
   await first.stop();
   expect((await serveOnce('--class', '--nodes', '2')).code).toBe(other.code);
   expect((await serveOnce('--class', '--nodes', '1')).code).toBe(first.code);
   writeFileSync(join(first.folder, 'server-7@elsewhere.lock'), '');
   const third = await serveOnce('--class', '--nodes', '1');
-  expect(third.printed).toContain(`another server. To continue that one, use --class --data "${first.folder}"`);
+  expect(third.printed).toContain(`The earlier class can't be opened (${first.folder}: is in use by another server`);
   expect(globSync('data/classes/*/*/journal', { cwd: home })).toHaveLength(3);
   expect((await serveOnce('--class', '--data', first.folder)).printed).toMatch(/^kubeglass: --data .* is in use/);
 });
 
-test('a damaged class is reported with the ways to go on', async () => {
+test('a damaged class is reported and kept, and a new one starts', async () => {
   const { folder } = await serveOnce('--class');
   writeFileSync(join(folder, 'journal'), 'notes\n');
-  const { url, printed } = await serveOnce('--class');
-  expect([url, printed]).toEqual(['', expect.stringMatching(/this line is damaged.*\nAdd --new-class/)]);
-  expect((await serveOnce('--class', '--new-class')).printed).toContain('Saving a new class');
+  expect((await serveOnce('--class')).printed).toMatch(/Saving a new class.*\nThe earlier class can't .* is damaged/);
+  expect(readFileSync(join(folder, 'journal'), 'utf8')).toBe('notes\n');
 });
 
 test('--no-save, a server without a class and a start that fails leave nothing behind', async () => {
@@ -114,7 +123,7 @@ test('--no-save, a server without a class and a start that fails leave nothing b
 
 test.each([
   ['--no-save --data a', '--no-save: cannot be combined with --data'],
-  ['--class --new-class --data a', '--new-class: with --data, choose another directory'],
+  ['--class --new-class --data a', '--new-class: requires --class, and cannot be combined with --data'],
   ['--new-class', '--new-class: requires --class'],
 ])('%s is refused', async (flags, message) => {
   expect((await serveOnce(...flags.split(' '))).printed).toContain(message);

@@ -64,16 +64,8 @@ function openData(options: ServeOptions, classesFolder: string | undefined): { d
   if (options.data?.path !== undefined) return { data: new DataDirectory(options.data.path, options) };
   if (!options.class) return {};
   if (!options.data || !classesFolder) return { note: "This class isn't saved, so it ends when the server stops" };
-  try {
-    return openClass(classesFolder, options);
-  } catch (error) {
-    const remedy = 'Add --new-class for a new class, --data DIR to save elsewhere, or --no-save to save nothing';
-    throw new Error(`${(error as Error).message.replace(/^--data /, '')}\n${remedy}`, { cause: error });
-  }
+  return openClass(classesFolder, options);
 }
-
-const tokenNote = (url: string, token: string): string =>
-  `This session is protected, so changes require a token. Admin's link (keep it secret): ${url}/?token=${token}`;
 
 /**
  * Runs `kubeglass serve …`. `appFolder` contains the built page. Resolves once the server is listening. On failure,
@@ -91,7 +83,9 @@ export async function main(
     if (data) process.once('exit', () => data.close());
     const options = data?.options ?? given;
     const server = await open(options, { appFolder, onCrash, plugins }, data);
-    const link = !options.class && options.token !== given.token && tokenNote(server.url, options.token!);
+    const isTokenOwn = !options.class && options.token !== given.token;
+    const link =
+      isTokenOwn && `Changes still require a token. Keep this link secret: ${server.url}/?token=${options.token}`;
     console.log([greeting(server, options), link, data?.summary, note].filter(Boolean).join('\n'));
     return server;
   } catch (error) {

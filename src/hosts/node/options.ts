@@ -80,9 +80,8 @@ export function parseServeOptions(argv: readonly string[]): ServeOptions {
   if (values.data === '') throw new UsageError('--data: requires a directory, such as --data my-class');
   const hasData = values.data !== undefined;
   if (values['no-save'] && hasData) throw new UsageError('--no-save: cannot be combined with --data');
-  if (values['new-class'] && hasData)
-    throw new UsageError('--new-class: with --data, choose another directory instead');
-  if (values['new-class'] && !values.class) throw new UsageError('--new-class: requires --class');
+  if (values['new-class'] && (hasData || !values.class))
+    throw new UsageError('--new-class: requires --class, and cannot be combined with --data');
   refuseOpenDoor(values.host, values.token, values.class);
   return {
     host: values.host,

@@ -151,20 +151,16 @@ export class DataDirectory implements PluginStorage {
     journal.save();
   }
 
+  /** Also removes the directories that were created, if they're still empty because the server didn't start. */
   close(): void {
     this.host?.journal?.close();
     this.file.close();
     this.unlock?.();
-    if (!this.journal) this.removeIfEmpty();
-  }
-
-  /** Removes the directories that were created for a server that didn't start. */
-  private removeIfEmpty(): void {
     try {
       for (let path = resolve(this.path); this.created && path.length >= this.created.length; path = dirname(path))
         rmdirSync(path);
     } catch {
-      // Another server has put something there.
+      // It has a journal, or another server's files.
     }
   }
 

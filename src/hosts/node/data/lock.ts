@@ -4,8 +4,6 @@ import { join } from 'node:path';
 
 const LOCK = /^server-([1-9]\d*)@(.*)\.lock$/;
 
-export class InUseError extends Error {}
-
 /**
  * Claims a directory for this process, and returns a function that releases it. Throws if another server has it.
  *
@@ -23,7 +21,7 @@ export function lockDirectory(directory: string): () => void {
       if (pid === undefined || name === own) continue;
       const path = join(directory, name);
       if (otherHost !== host || isRunning(Number(pid), readFileSync(path, 'utf8')))
-        throw new InUseError(
+        throw new Error(
           `is in use by another server (process ${pid} on ${otherHost}). Stop that server or choose another directory. If it isn't running, delete ${path}`,
         );
       rmSync(path, { force: true });

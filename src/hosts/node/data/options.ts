@@ -7,8 +7,7 @@ import { versionNamed } from '../../../protocol/index.ts';
 export interface DataOptions {
   /** The `--data` directory. Undefined for a class that is saved in the default folder. */
   readonly path: string | undefined;
-  /** `--new-class` */
-  readonly isNew: boolean;
+  readonly isNewClass: boolean;
   /** The flags that describe a new cluster, by name. */
   readonly clusterFlags: Readonly<Record<string, string>>;
   readonly hasPort: boolean;
@@ -20,7 +19,7 @@ type Values = Readonly<
 >;
 
 /** The scenario file must be readable. */
-export function dataOptionsOf(values: Values, isNew: boolean): DataOptions {
+export function dataOptionsOf(values: Values, isNewClass: boolean): DataOptions {
   const { data, nodes, zones, seed, scenario, port, speed } = values;
   const flags = Object.entries({
     nodes,
@@ -31,7 +30,7 @@ export function dataOptionsOf(values: Values, isNew: boolean): DataOptions {
   });
   return {
     path: data,
-    isNew,
+    isNewClass,
     clusterFlags: Object.fromEntries(flags.filter((flag): flag is [string, string] => flag[1] !== undefined)),
     hasPort: port !== undefined,
     hasSpeed: speed !== undefined,
