@@ -102,8 +102,11 @@ export interface Cluster {
   advance(duration: string): Promise<void>;
   /** The session so far, with the slides and branches that it was opened with. `createCluster` and the page open it. */
   session(): Session;
-  /** A URL that opens the cluster, without slides, in the page at `page`. Default: where `npx kubeglass` serves it. */
-  link(page?: string): string;
+  /**
+   * A URL that opens the cluster, without slides, in the page at `page`. Default: where `npx kubeglass` serves it.
+   * Throws if the session has a Secret or a password, unless `includeSecrets` is true.
+   */
+  link(page?: string, options?: { readonly includeSecrets?: boolean }): string;
 }
 
 /**

@@ -1,4 +1,6 @@
 // The entry of `import … from 'kubeglass'`. It runs in Node.js and in browsers. api.ts documents it.
+import { holdsCredential } from '../protocol/commands/credentials.ts';
+import { mayContainSecret } from '../protocol/commands/secret-commands.ts';
 import { differenceLines } from '../protocol/sessions/differences.ts';
 import { parseCommand, parseFaultCommand, type SessionFile, unknownFields } from '../protocol/index.ts';
 import { packText } from '../protocol/text/packed-text.ts';
@@ -59,9 +61,15 @@ function inject(cluster: HeadlessCluster, fault: api.Fault, target: unknown, opt
   if (exitCode !== 0) throw new Error(`${fault}: ${stderr.trim()}`);
 }
 
-function linkTo(session: SessionFile, page: unknown): string {
+function linkTo(cluster: HeadlessCluster, page: unknown, includeSecrets: unknown): string {
   if (typeof page !== 'string' || !/^((https?|file):\/\/\S+)?$/.test(page))
     throw new Error('page: must be a URL, such as https://example.com/kubeglass/');
+  const session = cluster.signedSession();
+  // A script can create a Secret without naming the kind. Those in kube-system are the cluster's own.
+  const isStored = cluster.objects('secrets').some(({ metadata }) => metadata.namespace !== 'kube-system');
+  const hasSecret = isStored || session.commands.some(({ command }) => mayContainSecret(command));
+  if (includeSecrets !== true && (hasSecret || holdsCredential(session.commands)))
+    throw new Error('the link would reveal a Secret or a password; allow that with { includeSecrets: true }');
   const code = packText(JSON.stringify(session));
   if (code.length > MAX_LINK_LENGTH) throw new Error('the session is too large for a link; save session() as a file');
   return `${page.replace(/#.*/, '')}#s=${code}`;
@@ -83,6 +91,6 @@ export const createCluster: typeof api.createCluster = async (source = {}) => {
     fault: async (fault, target, options) => inject(cluster, fault, target, options),
     advance: async (duration) => cluster.advance(durationUs('duration', duration, remainingUs(cluster))),
     session: () => JSON.parse(JSON.stringify({ ...cluster.signedSession(), bookmarks, futures })) as SessionFile,
-    link: (page = 'http://127.0.0.1:8001/') => linkTo(cluster.signedSession(), page),
+    link: (page = 'http://127.0.0.1:8001/', options) => linkTo(cluster, page, options?.includeSecrets),
   };
 };

@@ -110,3 +110,16 @@ test('the published types list the same faults and options as the protocol', () 
   expectTypeOf<Fault>().toEqualTypeOf<FaultType>();
   expectTypeOf<keyof FaultOptions>().toEqualTypeOf<Exclude<keyof FaultCommand, 'type' | 'fault' | 'target'>>();
 });
+
+test.each([
+  'kubectl create secret generic db --from-literal=a=b --dry-run=client',
+  'K=secret; kubectl create $K generic db --from-literal=a=b',
+  "kubectl create configmap conf --from-literal=url='postgres://app:made-up@db/app'",
+])('after %s, a link needs includeSecrets', async (command) => {
+  const cluster = await createCluster({ nodes: 1, dns: true, storage: true, metrics: true });
+  expect(cluster.link()).toContain('#s=');
+  await cluster.run(command);
+  expect(() => cluster.link()).toThrow('would reveal a Secret or a password');
+  expect(() => cluster.link('', { includeSecrets: 'no' as never })).toThrow('{ includeSecrets: true }');
+  expect(JSON.parse(unpackText(cluster.link('', { includeSecrets: true }).slice(3), 1e6)!)).toEqual(cluster.session());
+});

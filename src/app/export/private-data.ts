@@ -1,4 +1,5 @@
 import type { LoggedCommand, SimulationCommand } from '../../protocol/index.ts';
+import { holdsCredential, mentionsCredential } from '../../protocol/commands/credentials.ts';
 import { mayContainSecret, mentionsSecret } from '../../protocol/commands/secret-commands.ts';
 import { tryYaml } from '../../yaml/index.ts';
 import { store } from '../state/index.ts';
@@ -6,7 +7,7 @@ import { ImportedValues, isFields, keyOf, logsOf, parse, type Logs } from './imp
 
 /** What a link or a file would reveal. */
 export interface PrivateData {
-  /** The Secrets that are known by name, as `namespace/name`. Undefined if there are no Secret values at all. */
+  /** The Secrets that are known by name, as `namespace/name`. Undefined if there are no Secrets or passwords. */
   readonly secrets: readonly string[] | undefined;
   /** Whether it has the environment values of imported objects. */
   readonly hasImportedValues: boolean;
@@ -35,7 +36,7 @@ export function secretsIn(session: Logs, stored: readonly string[], imported: Im
 class Findings {
   readonly seeds = new Set<unknown>();
   readonly secrets = new Set<string>();
-  /** The imports and the API requests. */
+  /** The imports, the API requests and what was typed in a terminal. */
   readonly commands: LoggedCommand[] = [];
   mentionsSecret = false;
 
@@ -46,7 +47,7 @@ class Findings {
       const [yaml, before] = [tryYaml(part), this.commands.length];
       if ('value' in yaml) this.readValue(yaml.value);
       // This covers prose, comments and invalid YAML, but would also find an import's placeholder Secrets.
-      if (this.commands.length === before) this.readValue(part);
+      if (this.commands.slice(before).every(({ command }) => command.type === 'terminal')) this.readValue(part);
     }
   }
 
@@ -56,9 +57,9 @@ class Findings {
     for (const value of values) {
       if (typeof value === 'string') this.mentionsSecret ||= mentionsSecret(value.replaceAll('\\n', '\n'));
       if (!isFields(value)) continue;
-      const { type, manifest, request, kind, seed } = value;
+      const { type, manifest, request, input, kind, seed } = value;
       const isImport = type === 'import' && typeof manifest === 'string';
-      if (isImport || (type === 'api' && isFields(request)))
+      if (isImport || (type === 'api' && isFields(request)) || (type === 'terminal' && typeof input === 'string'))
         this.commands.push({ atUs: 0, command: value as unknown as SimulationCommand });
       if (kind === 'Secret' && isFields(value['metadata'])) this.secrets.add(keyOf(value));
       this.seeds.add(seed);
@@ -102,7 +103,7 @@ function quotedSecrets(texts: readonly string[]): string[] {
     .map((key) => key.slice('secrets/'.length));
 }
 
-/** Checks the content of a link or a file. Resolves to undefined if it has no Secrets and no imported values. */
+/** Checks the content of a link or a file. Resolves to undefined if it has no Secrets, passwords or imported values. */
 export async function privateDataIn(texts: readonly string[]): Promise<PrivateData | undefined> {
   const found = new Findings();
   for (const text of texts) found.read(text);
@@ -112,7 +113,8 @@ export async function privateDataIn(texts: readonly string[]): Promise<PrivateDa
   const openImports = new ImportedValues(open);
   const quoted = quotedSecrets(texts).filter((name) => !openImports.secrets.has(name));
   const names = [...new Set([...found.secrets, ...(secretsIn(found, stored, imported) ?? []), ...quoted])];
-  const hasSecrets = names.length > 0 || found.mentionsSecret || mentionsSecrets(found);
+  const hasPassword = texts.some(mentionsCredential) || holdsCredential(found.commands);
+  const hasSecrets = names.length > 0 || found.mentionsSecret || mentionsSecrets(found) || hasPassword;
   // Manifests that were copied from the open cluster have its imported values, but no import.
   const hasImportedValues =
     imported.hasOriginalValues ||

@@ -1,4 +1,5 @@
 import { useEffect, useState } from 'react';
+import { holdsCredential } from '../../protocol/commands/credentials.ts';
 import type { SessionFile, SlideCluster } from '../../protocol/index.ts';
 import { isAnswerHidden } from '../../protocol/teaching/slide-audience.ts';
 import { withClusters, withSharedClusters } from '../state/activities/slide-clusters.ts';
@@ -7,7 +8,7 @@ import { Interrupted } from '../state/session/index.ts';
 import { store, isPast } from '../state/index.ts';
 import { viewFields } from '../state/navigation/stage-view.ts';
 import { pageAddress, withView } from '../ui/page-address.ts';
-import { ImportedValues } from './imported-values.ts';
+import { ImportedValues, logsOf } from './imported-values.ts';
 import { secretsIn } from './private-data.ts';
 
 /** What the sender has agreed to put in a link. Everything is off by default. */
@@ -69,14 +70,16 @@ async function shareLinkAt(atUs: number | null, included: Included): Promise<Sha
   if (withheld) return { status: 'withheld' };
   const imported = new ImportedValues(session);
   const names = secretsIn(session, stored, imported);
-  if (names && !included.secrets) return { status: 'has-secrets', names };
   const { at, shown, open } = store().deck.state.getState();
   const { bookmarks = [] } = session;
   const isCut = included.isLive === true && isAnswerHidden(bookmarks, at, open);
   // Showing slides leaves branches behind, which mean nothing to the recipient. Each slide has its own log.
   const futures = at >= 0 ? undefined : session.futures;
   const shared = forAudience(isCut ? upToSlide(session, at) : { ...session, futures }, included);
-  const link = await shareLink(included.env ? shared : imported.hideIn(shared));
+  const content = included.env ? shared : imported.hideIn(shared);
+  const hasPassword = logsOf(content).some(({ commands }) => holdsCredential(commands));
+  if ((names || hasPassword) && !included.secrets) return { status: 'has-secrets', names: names ?? [] };
+  const link = await shareLink(content);
   if (link === undefined) return { status: 'too-long' };
   if (included.fromStart && bookmarks.length > 0)
     return { status: 'ready', address: pageAddress() + link.replace('#', '#slide=1&') };

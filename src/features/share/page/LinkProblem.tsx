@@ -1,9 +1,8 @@
 import { useTexts } from '../../../app/i18n/index.ts';
 import { useLocked } from '../../../app/state/index.ts';
 import { Button } from '../../../app/ui/index.ts';
+import { PrivateDataText } from '../../../app/export/PrivateDataText.tsx';
 import type { ShareLink } from '../../../app/export/share-address.ts';
-
-const MAX_NAMES = 3;
 
 interface LinkProblemProps {
   readonly link: ShareLink;
@@ -22,14 +21,10 @@ export function LinkProblem({ link, onShareSecrets }: LinkProblemProps) {
       </p>
     );
   if (link.status !== 'has-secrets') return null;
-  const { names } = link;
   return (
     <div className="card--well tone--wait share__warning" role="alert">
       <strong>{t('secrets.title')}</strong>
-      {names.length > 0 && (
-        <code>{names.slice(0, MAX_NAMES).join(', ') + (names.length > MAX_NAMES ? ', …' : '')}</code>
-      )}
-      <p>{t('secrets.text')}</p>
+      <PrivateDataText found={{ secrets: link.names, hasImportedValues: false }} />
       <Button onClick={onShareSecrets}>{t('secrets.confirm')}</Button>
     </div>
   );

@@ -35,11 +35,10 @@ export const share = {
     file: 'The session file is a complete copy, including speaker notes and correct answers.',
   },
   secrets: {
-    title: 'This session contains Secrets',
-    text: 'Anyone with the link, QR code or session file can read their values, even if you have deleted them. Share it only if the values are made up.',
+    title: 'This session contains Secrets or passwords',
     confirm: 'Share with Secrets',
     withheld: 'This session contains Secrets, so sharing it requires the server’s token. Ask the presenter for a link.',
-    seeWarning: 'This session contains Secrets. See the warning above.',
+    seeWarning: 'This session contains Secrets or passwords. See the warning above.',
   },
   teacherOnly: 'Only your teacher can share this session, because it contains everyone’s commands.',
   fileLink:
