@@ -4,6 +4,10 @@ import { tooLarge } from '../logic/format/file.ts';
 import { MAX_FILE_BYTES } from '../logic/format/images.ts';
 import { problemMessage } from '../logic/format/problems.ts';
 
+/** The path of `NAME.md`, with the extension in the case that the file has. */
+export const markdownPath = (name: string): string =>
+  ['md', 'MD', 'Md', 'mD'].map((extension) => `${name}.${extension}`).find((path) => existsSync(path)) ?? `${name}.md`;
+
 /** Throws an Error if the file is missing, too large or not text. */
 export function textOf(path: string): string {
   if (!existsSync(path)) throw new Error(`${path} doesn't exist`);

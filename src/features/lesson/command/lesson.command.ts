@@ -1,4 +1,4 @@
-import { readdirSync, statSync } from 'node:fs';
+import { existsSync, readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
 import type { Command } from '../../../hosts/node/command.ts';
@@ -18,7 +18,7 @@ import type { Finding } from '../logic/review/finding.ts';
 import { reviewFile } from '../logic/review/review.ts';
 import { isInCourse, missingSentences } from './course-rules.ts';
 import { withImagesBeside } from './image-folder.ts';
-import { textOf } from './lesson-file.ts';
+import { markdownPath, textOf } from './lesson-file.ts';
 
 const USAGE =
   'usage: kubeglass lesson check [--verbose] [--seed N] [--student NAME] [--task ID] [--solutions-only] FILE…';
@@ -41,8 +41,9 @@ function review(path: string, text: string, read: (source: string) => Parsed<unk
 
 /** `NAME.ko.md` translates `NAME.md`. */
 function checkTranslation(path: string, text: string): readonly Finding[] {
-  const originalPath = path.replace(/\.\w+(\.\w+)$/, '$1');
-  if (originalPath === path) return [{ line: 1, message: 'name a translation NAME.LANGUAGE.md, next to NAME.md' }];
+  const named = path.replace(/\.\w+(\.\w+)$/, '$1');
+  if (named === path) return [{ line: 1, message: 'name a translation NAME.LANGUAGE.md, next to NAME.md' }];
+  const originalPath = existsSync(named) ? named : markdownPath(named.replace(/\.\w+$/, ''));
   const original = readLesson(textOf(originalPath));
   if (!original.ok) return [{ line: 1, message: `fix ${originalPath} first` }];
   return review(path, text, (source) => readTranslation(source, original.value), original.value.text.images);
@@ -97,7 +98,7 @@ function checkFile(
 const expand = (path: string): string[] =>
   statSync(path, { throwIfNoEntry: false })?.isDirectory()
     ? readdirSync(path, { recursive: true, encoding: 'utf8' })
-        .filter((name) => /(?<!README)\.md$/.test(name))
+        .filter((name) => /(?<!README)\.md$/i.test(name))
         .sort()
         .map((name) => join(path, name))
     : [path];

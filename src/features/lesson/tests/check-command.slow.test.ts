@@ -150,3 +150,12 @@ test.each([[[]], [['check']], [['grade', 'a.md']], [['check', '--seed', 'x', 'a.
   'the command line %j prints the usage',
   (argv) => expect(run(...argv)).toEqual({ code: 2, output: expect.stringContaining('usage: kubeglass lesson check') }),
 );
+
+test("a folder's lessons and translations are read whatever the case of their extension", () => {
+  const upper = mkdtempSync(join(folder, 'upper-'));
+  const head = '---\nkubeglass: 1\nid: upper\ntitle: Upper\n';
+  writeFileSync(join(upper, 'a.MD'), `${head}scenario: {nodes: 1}\n---\n## One\nText\n## End\nText\n`);
+  writeFileSync(join(upper, 'a.ko.md'), `${head}translation: ko\n---\n## 하나\n본문\n## 끝\n본문\n`);
+  writeFileSync(join(upper, 'README.MD'), 'Not a lesson');
+  expect(run('check', upper)).toEqual({ code: 0, output: expect.stringMatching(/\n2 passed, 0 failed$/) });
+});
