@@ -68,6 +68,7 @@ export type StateKey =
   | 'kubeglass.visited'
   | `kubeglass.poll.${string}`
   | 'kubeglass.voter'
+  | 'kubeglass.browser-id'
   | 'kubeglass.empty-cluster-offer'
   | 'kubeglass.eviction-notice';
 

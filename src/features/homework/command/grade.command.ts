@@ -10,12 +10,12 @@ import {
   readLesson,
   readTranslation,
 } from '../../lesson/logic/index.ts';
-import { gradebooks, type Gradebook, gradesCsv } from '../logic/gradebook.ts';
+import { gradebooks, type Gradebook, gradesCsv, gradeWarnings } from '../logic/gradebook.ts';
 import { rowOf } from '../logic/hand-in.ts';
 import { isSetFile, misfitIn, readHomeworkFile } from '../logic/homework-file.ts';
 import { effortOf } from '../logic/grade-request.ts';
 import { isUnconfirmed, type Row } from '../logic/result.ts';
-import { textOf } from '../../lesson/command/lesson-file.ts';
+import { markdownPath, textOf } from '../../lesson/command/lesson-file.ts';
 import { readInputs, type Input } from './inputs.ts';
 import { setTableOf, tableOf } from './table.ts';
 import { gradeAll } from './threads.ts';
@@ -90,7 +90,7 @@ function parse(argv: readonly string[]): Job {
   if (csv !== undefined) checkCsvPath(csv, positionals);
   const gradebook = gradebooks.find((name) => name === values.gradebook);
   if (gradebook !== values.gradebook) throw new Error(`--gradebook must be one of: ${gradebooks.join(', ')}`);
-  const translationPath = `${path.replace(/\.md$/i, '')}.${language}.md`;
+  const translationPath = markdownPath(`${path.replace(/\.md$/i, '')}.${language}`);
   const lessons = isSetFile(textOf(path)) ? setAt(path) : [withTranslation(lessonAt(path), translationPath)];
   const lesson = lessons[0]!;
   if (gradebook && csv === undefined) throw new Error('--gradebook needs --csv');
@@ -126,8 +126,9 @@ async function rowsOf({ lessons, inputs, limitMs, language }: Job, context: Comm
 }
 
 /**
- * Exits with 0 if every hand-in was graded, whatever its score, with 1 if any couldn't be, and with 2 if the command
- * line or the lesson is invalid or the CSV file can't be written.
+ * Exits with 0 if every hand-in was graded, whatever its score. Exits with 1 if any couldn't be, if students share an ID
+ * or if the gradebook leaves anyone out, and with 2 if the command line or the lesson is invalid or the CSV file can't
+ * be written.
  */
 export const command: Command = async (argv, context) => {
   let job: Job;
@@ -156,5 +157,7 @@ export const command: Command = async (argv, context) => {
     return 2;
   }
   if (csv !== undefined) print([`Wrote ${csv}`]);
-  return failed > 0 ? 1 : 0;
+  const warnings = gradeWarnings(rows, language, gradebook);
+  if (warnings.length > 0) printError(warnings);
+  return failed + warnings.length > 0 ? 1 : 0;
 };

@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import { HAND_IN_PREFIX, MAX_HAND_IN_BYTES, readHandIns, type ReadHandIn } from '../logic/hand-in.ts';
+import { HAND_IN_PREFIX, handInText, MAX_HAND_IN_BYTES, readHandIns, type ReadHandIn } from '../logic/hand-in.ts';
 import { encodingOf } from '../../../protocol/text/encoding.ts';
 
 export interface Input {
@@ -30,13 +30,15 @@ function readFile(path: string): ReadHandIn[] {
 }
 
 /**
- * Reads files, the files in folders and their subfolders, and links. Each file is read once, and those in `except` are
- * skipped. Throws an Error if a path doesn't exist.
+ * Reads files, the files in folders and their subfolders, and links. Identical hand-ins are read once, and the files in
+ * `except` are skipped. Throws an Error if a path doesn't exist.
  */
 export function readInputs(words: readonly string[], except: readonly string[]): Input[] {
   const seen = new Set(except.map((path) => resolve(path)));
+  const known = new Set<string>();
+  const isNew = (read: ReadHandIn): boolean => !read.ok || known.size < known.add(handInText(read.value)).size;
   const numbered = (source: string, reads: readonly ReadHandIn[]): Input[] =>
-    reads.map((read) => ({ source: read.link ? `${source}, link ${read.link}` : source, read }));
+    reads.filter(isNew).map((read) => ({ source: read.link ? `${source}, link ${read.link}` : source, read }));
   return words.flatMap((word, index) => {
     if (word.includes(HAND_IN_PREFIX)) return numbered(`argument ${index + 2}`, readHandIns(word));
     const stats = statSync(word, { throwIfNoEntry: false });

@@ -2,6 +2,7 @@ import { feedbackOf } from '../logic/feedback.ts';
 import { dateText, remarksOf, totalIn } from '../logic/report.ts';
 import { type Grade, isUnconfirmed, type Row, type Score } from '../logic/result.ts';
 import { type SetScore, studentsOf } from '../logic/set-report.ts';
+import { countedRows } from '../logic/students.ts';
 import { cleanName, type Lesson, type LessonLanguage } from '../../lesson/logic/index.ts';
 
 const LAST_HEADINGS = ['HINTS', 'SOLUTIONS', 'MINUTES', 'DATE', 'SOURCE'];
@@ -41,7 +42,8 @@ function linesOf(headings: readonly string[], rows: readonly (string | number)[]
 }
 
 /** The lines of one lesson's table, with each row's notes and failed tests. */
-export function tableOf(lesson: Lesson, rows: readonly Row[], language: LessonLanguage): string[] {
+export function tableOf(lesson: Lesson, handIns: readonly Row[], language: LessonLanguage): string[] {
+  const rows = countedRows(handIns);
   const scores = lesson.graded ? ['ID', 'POINTS', 'TASKS', 'ANSWERS'] : ['TASKS', 'ANSWERS', 'STEPS'];
   const notes = remarksOf(lesson, rows, language).map((remarks, index) => [
     ...remarks.map((remark) => `! ${remark}`),

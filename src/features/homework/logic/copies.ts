@@ -1,6 +1,6 @@
 import type { LoggedCommand, SimulationCommand } from '../../../protocol/index.ts';
 import { commandOf, type Lesson } from '../../lesson/logic/index.ts';
-import type { Row } from './result.ts';
+import type { Counted } from './students.ts';
 
 /** Logs with different times are compared if they have this many different commands that the lesson doesn't supply, … */
 const MIN_OWN_COMMANDS = 4;
@@ -53,11 +53,13 @@ function keysOf(log: readonly LoggedCommand[], supplied: string, startUs: number
  * For each row, the indexes of other students' rows with an identical command log. Generated names are ignored. A log
  * that independent work could produce, such as a one-line solution, matches only if its times do too.
  */
-export function findCopies(original: Lesson, rows: readonly Row[]): number[][] {
+export function findCopies(original: Lesson, rows: readonly Counted[]): number[][] {
   const supplied = suppliedBy(original);
   // A graded task's clock is never paused.
   const startUs = original.graded ? -Infinity : original.session.playheadUs;
-  const keys = rows.map(({ grade }) => keysOf(grade?.commands ?? [], supplied, startUs));
+  const keys = rows.map((row) =>
+    (row.student?.rows ?? [row]).flatMap(({ grade }) => keysOf(grade?.commands ?? [], supplied, startUs)),
+  );
   const rowsByKey = new Map<string, number[]>();
   for (const [index, own] of keys.entries())
     for (const key of own) rowsByKey.set(key, [...(rowsByKey.get(key) ?? []), index]);

@@ -1,7 +1,10 @@
-import { type Lesson, type LessonLanguage, totalOf } from '../../lesson/logic/index.ts';
+import { groupBy } from '../../../protocol/collections.ts';
+import { cleanName, type Lesson, type LessonLanguage, totalOf } from '../../lesson/logic/index.ts';
 import { type Cell, csvOf, csvText, totalIn } from './report.ts';
+import { reportTexts } from './report-texts.ts';
 import type { Row } from './result.ts';
 import { setCsvOf } from './set-report.ts';
+import { type Counted, countedRows, ownerOf } from './students.ts';
 
 interface Mark {
   readonly name: string;
@@ -32,17 +35,31 @@ const layouts = {
 export type Gradebook = keyof typeof layouts;
 export const gradebooks = Object.keys(layouts) as Gradebook[];
 
-/**
- * A graded lesson's total points as a CSV file for a gradebook's import, with the IDs as plain text. Hand-ins that weren't
- * graded are left out. So are those that share an ID, because only the teacher can say which one counts.
- */
+const hasMark = ({ student, studentId }: Counted): boolean => !!studentId && student?.rivals.length === 0;
+
+/** Each student's best total as a CSV file for a gradebook's import, with the IDs as plain text. */
 export function gradebookCsv(original: Lesson, rows: readonly Row[], gradebook: Gradebook): string {
-  const marks = rows.flatMap((row) => {
-    const total = totalIn(original, row);
-    return total && row.studentId ? { name: row.name, id: row.studentId, points: total.points } : [];
-  });
-  const single = marks.filter((mark) => !marks.some((other) => other !== mark && other.id === mark.id));
-  return csvText(layouts[gradebook](original.text.title, totalOf(original, () => 0).possible, single));
+  const marks = countedRows(rows)
+    .filter(hasMark)
+    .map((row) => ({ name: row.name, id: row.studentId!, points: totalIn(original, row)!.points }));
+  return csvText(layouts[gradebook](original.text.title, totalOf(original, () => 0).possible, marks));
+}
+
+/** Says which students of a graded lesson share an ID, and whom else `gradebook` leaves out, with what to do. */
+export function gradeWarnings(handIns: readonly Row[], language: LessonLanguage, gradebook?: Gradebook): string[] {
+  const texts = reportTexts[language];
+  const rows = countedRows(handIns);
+  const graded = rows.filter(({ student, studentId }) => student && studentId);
+  const byId = groupBy(graded, ({ studentId }) => studentId!.toLowerCase());
+  const shared = [...byId.values()].filter((some) => some.length > 1);
+  const owners = new Set(graded.flatMap(({ student }) => student!.rows.map(ownerOf)));
+  const missing = rows.filter((row) => !graded.includes(row) && !owners.has(ownerOf(row)));
+  const namesOf = (some: readonly Row[]): string =>
+    some.map(({ name, source }) => (name ? `${name} (${source})` : source)).join(', ');
+  return [
+    ...shared.map((some) => texts.sharedId(some[0]!.studentId!, namesOf(some))),
+    ...(gradebook && missing.length > 0 ? [texts.leftOut(namesOf(missing))] : []),
+  ].map(cleanName);
 }
 
 /** The CSV file of a set, of a lesson, or with `gradebook` of a graded lesson's points. */

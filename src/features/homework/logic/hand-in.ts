@@ -19,6 +19,9 @@ export const MAX_HAND_IN_BYTES = 8_000_000;
 const MAX_LINKS = 1_000;
 const MAX_LINKED_BYTES = 200_000_000;
 const VERSION = 1;
+/** Mail wraps a link, and quotes its lines with `>`. A word that is taken for its last line is ignored when unpacking. */
+const LINK = /(?:#|%23)handin(?:=|%3D)([\w-]*(?: *\r?\n[> ]*[\w-]+(?![\w:-])){0,5000})/gi;
+const ENCODED_MAIL = /^Content-Transfer-Encoding: *(quoted-printable|base64)/im;
 
 const stepRecord = z.object({
   reachedUs: instant,
@@ -31,6 +34,7 @@ export type StepRecord = Taken<typeof stepRecord>;
 
 const countByStep = z.record(text(), whole(0, 1_000));
 const reportedDate = z.optional(z.iso.datetime());
+const browserId = z.optional(text(40));
 
 const handIn = z.object({
   kubeglass: z.literal('hand-in'),
@@ -44,6 +48,7 @@ const handIn = z.object({
   build: z.optional(text(40)),
   simulationRevision: z._default(simulationRevision, LAST_UNRECORDED_REVISION),
   date: reportedDate,
+  browserId,
   seconds: whole(0, 1_000_000_000),
   answers: countByStep,
   hints: countByStep,
@@ -62,6 +67,7 @@ const handInSet = z.object({
   title: text(MAX_TITLE_LENGTH),
   lessons: list(text(), MAX_LESSONS),
   date: reportedDate,
+  browserId,
   // Each is read by itself, so that a damaged one fails alone.
   handIns: list(z.unknown(), MAX_LESSONS).check(z.minLength(1)),
 });
@@ -164,15 +170,21 @@ const failure = (reason: HandInProblem['reason']): ReadHandIn[] => [{ ok: false,
  */
 export function readHandIns(source: string): ReadHandIn[] {
   if (source.length > MAX_HAND_IN_BYTES) return failure('tooLarge');
-  const content = source.trim();
-  const codes = [...content.matchAll(/(?:#|%23)handin(?:=|%3D)([\w-]*)/gi)].map(([, code]) => code!);
+  const reads = readText(source.trim());
+  return reads.some(({ ok }) => ok) || !ENCODED_MAIL.test(source) ? reads : failure('encodedMail');
+}
+
+function readText(content: string): ReadHandIn[] {
+  const codes = [...content.matchAll(LINK)].map(([, lines]) => lines!.replace(/[\s>]/g, ''));
   const file = content.startsWith('{') ? readJson(content) : failure('notHandIn');
   if (file.some(({ ok }) => ok) || codes.length === 0) return file;
   // Each link gets an equal share of the limit, so that many small decompression bombs can't exhaust the memory.
   const distinct = [...new Set(codes)];
   if (distinct.length > MAX_LINKS) return failure('tooLarge');
   return distinct.flatMap((code, index) => {
-    const json = unpackText(code, Math.min(MAX_HAND_IN_BYTES, MAX_LINKED_BYTES / distinct.length));
+    // With an extra word, the length may be one that base64 doesn't allow.
+    const padded = code.length % 4 === 1 ? `${code}A` : code;
+    const json = unpackText(padded, Math.min(MAX_HAND_IN_BYTES, MAX_LINKED_BYTES / distinct.length));
     const reads = json === undefined ? failure('damaged') : readJson(json);
     return distinct.length > 1 ? reads.map((read) => ({ ...read, link: index + 1 })) : reads;
   });
@@ -187,11 +199,11 @@ function readJson(json: string): ReadHandIn[] {
   }
   const set = readAs(handInSet, 'hand-in-set', data);
   if (!set.ok) return [set.problem.reason === 'notHandIn' ? readAs(handIn, 'hand-in', data) : set];
-  const { title, lessons, date, handIns } = set.value;
+  const { title, lessons, date, browserId, handIns } = set.value;
   const named = { title, lessons };
   return handIns.map((one) => {
     const read = readAs(handIn, 'hand-in', one);
-    return read.ok ? { ok: true, value: { date, ...read.value }, set: named } : read;
+    return read.ok ? { ok: true, value: { date, browserId, ...read.value }, set: named } : read;
   });
 }
 
@@ -211,7 +223,8 @@ function readAs<Schema extends z.ZodMiniType>(
 
 /** The row of a hand-in before it's graded. */
 export function rowOf(read: ReadHandIn, source: string): Row {
-  if (!read.ok) return { name: read.name ?? '', source, problem: read.problem };
-  const { name, studentId, lesson, date } = read.value;
-  return { name, studentId, source, lesson, date, set: read.set };
+  if (!read.ok) return { name: read.name ?? '', source, key: `${read.name} ${source}`, problem: read.problem };
+  const { name, studentId, browserId, lesson, date, seconds } = read.value;
+  const key = `${name} ${source} ${date ?? seconds}`;
+  return { name, studentId, browserId, key, source, lesson, date, set: read.set };
 }

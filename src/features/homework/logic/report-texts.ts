@@ -20,9 +20,11 @@ interface ReportTexts {
   readonly changedExit: (exit: ChangedExit) => string;
   readonly identical: (names: string) => string;
   readonly sameName: string;
-  /** Follows `sameName`. Without dates, the order comes from the time spent. */
-  readonly order: (isLatest: boolean, isDated: boolean) => string;
   readonly sameId: string;
+  /** `others` are the sources of the student's hand-ins that don't count. */
+  readonly best: (others: readonly string[]) => string;
+  readonly sharedId: (id: string, students: string) => string;
+  readonly leftOut: (students: string) => string;
   readonly set: {
     readonly columns: readonly string[];
     readonly lessonColumns: (lesson: string, tasks: number, questions: number) => readonly string[];
@@ -59,6 +61,8 @@ const en: ReportTexts = {
   problems: {
     notHandIn: () => "This isn't a hand-in. Ask for the file or link that Hand in gives.",
     damaged: () => 'The hand-in is damaged or cut off. Ask for it again, as a file.',
+    encodedMail: () =>
+      'This is a saved email, and its encoding (quoted-printable or base64) hides the hand-in. Open it in your mail program, and copy the link or save the attachment.',
     tooLarge: () => 'The file is too large. The limit is 8 MB or 1,000 links.',
     newer: () => 'The hand-in needs a newer version of Kubeglass.',
     invalid: (field) => `The hand-in's field "${field}" is invalid. Ask for it again.`,
@@ -94,10 +98,13 @@ const en: ReportTexts = {
   changedExit: ({ line, saved, replayed }) =>
     `The first command that ended differently is “${line}”. Its exit code was ${saved}${replayed === undefined ? ", but now it doesn't end" : ` and is now ${replayed}`}.`,
   identical: (names) => `Same commands as ${names}.`,
-  sameName: 'Another hand-in has the same name.',
-  order: (isLatest, isDated) =>
-    `${isDated ? 'This' : 'Judging by the time spent, this'} is ${isLatest ? 'the latest' : 'an earlier one'}.`,
-  sameId: 'Another hand-in has the same student ID, so gradebook files leave out both.',
+  sameName: 'Another row has the same name, but other work. Check who sent each hand-in.',
+  sameId: 'Another row has the same student ID, so gradebook files leave out both.',
+  best: (others) => `The best of ${others.length + 1} hand-ins counts. Not counted: ${others.join(', ')}.`,
+  sharedId: (id, students) =>
+    `Gradebook files leave out ${students}, who share the student ID ${id}. If they are one student, merge their rows in the Grade tab, or grade only one of the files. Otherwise, ask for the right IDs and enter their points by hand.`,
+  leftOut: (students) =>
+    `The gradebook file leaves out ${students}, because the hand-in wasn't graded or has no student ID. Ask for it again, or enter the points by hand.`,
   set: {
     columns: [
       'Name',
@@ -151,6 +158,8 @@ const ko: ReportTexts = {
   problems: {
     notHandIn: () => '제출물이 아닙니다. 제출할 때 받은 파일이나 링크를 요청하세요.',
     damaged: () => '제출물이 손상되었거나 잘렸습니다. 파일로 다시 요청하세요.',
+    encodedMail: () =>
+      '저장된 이메일이며, 인코딩(quoted-printable 또는 base64) 때문에 제출물을 읽을 수 없습니다. 메일 프로그램에서 열어 링크를 복사하거나 첨부 파일을 저장하세요.',
     tooLarge: () => '파일이 너무 큽니다. 최대 8MB, 링크 1,000개까지 읽습니다.',
     newer: () => '더 새로운 버전의 Kubeglass가 필요한 제출물입니다.',
     invalid: (field) => `제출물의 "${field}" 필드가 올바르지 않습니다. 다시 요청하세요.`,
@@ -185,10 +194,13 @@ const ko: ReportTexts = {
   changedExit: ({ line, saved, replayed }) =>
     `결과가 달라진 첫 명령은 “${line}”입니다. 종료 코드: ${saved} → ${replayed ?? '끝나지 않음'}.`,
   identical: (names) => `명령 기록이 같은 학생: ${names}.`,
-  sameName: '이름이 같은 제출물이 더 있습니다.',
-  order: (isLatest, isDated) =>
-    `${isDated ? '' : '걸린 시간으로 보면 '}이것이 ${isLatest ? '가장 최근' : '이전'} 제출물입니다.`,
-  sameId: '학번이 같은 제출물이 더 있어 성적부 파일에서는 모두 제외됩니다.',
+  sameName: '이름은 같지만 작업 내용이 다른 행이 있습니다. 각 제출물을 누가 보냈는지 확인하세요.',
+  sameId: '학번이 같은 행이 더 있어 성적부 파일에서는 모두 제외됩니다.',
+  best: (others) => `제출물 ${others.length + 1}개 중 결과가 가장 좋은 것을 반영합니다. 제외: ${others.join(', ')}.`,
+  sharedId: (id, students) =>
+    `학번(${id})이 같아 성적부 파일에서 제외되는 학생: ${students}. 같은 학생이면 채점 탭에서 행을 합치거나 파일 하나만 채점하세요. 다른 학생이면 올바른 학번을 확인하고 점수를 직접 입력하세요.`,
+  leftOut: (students) =>
+    `채점되지 않았거나 학번이 없어 성적부 파일에서 제외되는 제출물: ${students}. 다시 요청하거나 점수를 직접 입력하세요.`,
   set: {
     columns: [
       '이름',

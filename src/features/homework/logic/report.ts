@@ -3,6 +3,7 @@ import { findCopies } from './copies.ts';
 import { feedbackOf } from './feedback.ts';
 import { reportTexts } from './report-texts.ts';
 import { confirmedScores, isUnconfirmed, type Note, type Row } from './result.ts';
+import { type Counted, countedRows, type Student } from './students.ts';
 
 export function noteText({ reason, step = 0, detail = '', changedExit }: Note, language: LessonLanguage): string {
   const texts = reportTexts[language];
@@ -16,43 +17,24 @@ export function dateText(date: string): string {
   return new Date(time.getTime() - time.getTimezoneOffset() * 60_000).toISOString().slice(0, 16).replace('T', ' ');
 }
 
-/**
- * The latest of one student's hand-ins for a lesson. Those from before version 0.7 have no date, but the time spent
- * only ever grows.
- */
-export function latestOf<R extends Row>(rows: readonly R[]): R | undefined {
-  const isDated = rows.every(({ date }) => date);
-  const age = ({ date, grade }: Row): number => (isDated ? Date.parse(date!) : (grade?.seconds ?? -1));
-  return rows.toSorted((a, b) => age(a) - age(b)).at(-1);
-}
-
-/** Says which of the hand-ins with this row's name is the latest, if there are several. */
-function orderRemarks(row: Row, rows: readonly Row[], language: LessonLanguage): string[] {
-  const { sameName, order } = reportTexts[language];
-  const namesakes = rows.filter(
-    ({ name, lesson }) => name.toLowerCase() === row.name.toLowerCase() && lesson === row.lesson,
-  );
-  if (row.name === '' || namesakes.length < 2) return [];
-  const own = namesakes.filter(({ grade, studentId }) => grade && studentId === row.studentId);
-  const isDated = own.every(({ date }) => date);
-  const isKnown = new Set(own.map(({ date, grade }) => (isDated ? date : grade!.seconds))).size > 1;
-  return [isKnown && row.grade ? `${sameName} ${order(latestOf(own) === row, isDated)}` : sameName];
+/** Says that another row has this student's ID or name. */
+export function rivalRemarks({ rows, rivals }: Student, language: LessonLanguage): string[] {
+  return rivals.length > 0 ? [reportTexts[language][rows[0]!.studentId ? 'sameId' : 'sameName']] : [];
 }
 
 /** For each row, the sentences that tell the teacher why it wasn't graded or what to look at. Steps count from 1. */
-export function remarksOf(original: Lesson, rows: readonly Row[], language: LessonLanguage): string[][] {
+export function remarksOf(original: Lesson, rows: readonly Counted[], language: LessonLanguage): string[][] {
   const texts = reportTexts[language];
   const copies = findCopies(original, rows);
-  return rows.map(({ studentId, grade, problem }, index) => {
+  return rows.map(({ key, student, grade, problem }, index) => {
+    const uncounted = student?.rows.filter((row) => row.key !== key).map(({ source }) => source) ?? [];
     const others = [...new Set(copies[index]!.map((other) => rows[other]!.name))];
     return [
       ...(problem ? [texts.problems[problem.reason](problem.detail ?? '')] : []),
       ...(grade?.notes ?? []).map((note) => noteText(note, language)),
       ...(others.length > 0 ? [texts.identical(others.join(', '))] : []),
-      ...orderRemarks(rows[index]!, rows, language),
-      ...(studentId && grade && rows.some((row, other) => other !== index && row.grade && row.studentId === studentId)
-        ? [texts.sameId]
-        : []),
+      ...(uncounted.length > 0 ? [texts.best(uncounted)] : []),
+      ...(student ? rivalRemarks(student, language) : []),
     ].map(cleanName);
   });
 }
@@ -98,7 +80,8 @@ function pointCells(lesson: Lesson, row: Row, language: LessonLanguage): Cell[] 
  * have two columns each, because Excel reads `3/5` as a date. They are empty in a row that wasn't graded. A graded
  * lesson adds the student's ID, points and failed tests after the other columns.
  */
-export function csvOf(original: Lesson, rows: readonly Row[], language: LessonLanguage): string {
+export function csvOf(original: Lesson, handIns: readonly Row[], language: LessonLanguage): string {
+  const rows = countedRows(handIns);
   const remarks = remarksOf(original, rows, language);
   const { columns, pointColumns, feedback } = reportTexts[language];
   const taskColumns = tasksOf(original).map(({ step }) => `${step.id} (${step.points})`);

@@ -7,6 +7,7 @@ export interface HandInProblem {
   /**
    * - `notHandIn`: some other file or text.
    * - `damaged`: broken JSON, or a link that was cut off.
+   * - `encodedMail`: a saved email, whose transfer encoding has changed the link or the attachment.
    * - `invalid`: the field that `detail` names is wrong.
    * - `otherLesson`: `detail` is the ID of the lesson that it is for.
    * - `otherRevision`: it was made with a lesson whose cluster or steps differ from the original's.
@@ -17,6 +18,7 @@ export interface HandInProblem {
   readonly reason:
     | 'notHandIn'
     | 'damaged'
+    | 'encodedMail'
     | 'tooLarge'
     | 'newer'
     | 'invalid'
@@ -98,6 +100,10 @@ export interface Grade {
 export const isUnconfirmed = ({ notes }: Grade): boolean =>
   notes.some(({ reason }) => reason === 'unconfirmed' || reason === 'taskUnconfirmed');
 
+/** The grade, if it may be shown as a result. */
+export const confirmedGrade = (row: Row | undefined): Grade | undefined =>
+  row?.grade && !isUnconfirmed(row.grade) ? row.grade : undefined;
+
 /** The tasks' scores, if they may be shown as a result. */
 export const confirmedScores = (grade: Grade | undefined): Grade['scores'] =>
   grade && !isUnconfirmed(grade) ? grade.scores : undefined;
@@ -107,6 +113,11 @@ export interface Row {
   /** The student's name, or an empty string if it couldn't be read. */
   readonly name: string;
   readonly studentId?: string | undefined;
+  readonly browserId?: string | undefined;
+  /** Identifies the file or link. The lessons of a set's hand-in share it. */
+  readonly key?: string | undefined;
+  /** Set if the teacher has merged or split its row. Hand-ins with the same value are one student's. */
+  readonly group?: string | undefined;
   /** Where the hand-in came from, such as a file's name. */
   readonly source: string;
   /** The ID of the lesson that it says it's for. */

@@ -29,6 +29,9 @@ export function scoreOf({ steps }: Lesson, passed: number, answers: Answers): Le
 
 export const isFull = ({ passed, total }: Score): boolean => passed === total;
 
+/** A lesson is finished once its last task is passed, even if the student hasn't gone on to the ending. */
+export const isFinished = ({ steps }: LessonScore): boolean => isFull(steps);
+
 export const sumOf = (scores: readonly Score[]): Score => ({
   passed: scores.reduce((sum, { passed }) => sum + passed, 0),
   total: scores.reduce((sum, { total }) => sum + total, 0),

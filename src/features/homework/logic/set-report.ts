@@ -1,42 +1,26 @@
 // The teacher's table for a set of lessons, with one row for each student.
 import { cleanName, type Lesson, type LessonLanguage } from '../../lesson/logic/index.ts';
 import { textOf } from './feedback.ts';
-import { type Cell, csvText, dateText, latestOf, remarksOf } from './report.ts';
+import { type Cell, csvText, dateText, remarksOf, rivalRemarks } from './report.ts';
 import { reportTexts } from './report-texts.ts';
-import { type Grade, isUnconfirmed, type Row, type Score } from './result.ts';
-import { isFull, type LessonScore, scoreOf, sumOf } from './score.ts';
+import { confirmedGrade, type Grade, type Row, type Score } from './result.ts';
+import { isFinished, scoreOf, sumOf } from './score.ts';
+import { bestOf, type Student, studentsIn } from './students.ts';
 
 /** The sums over a set. `lessons` counts those whose steps were all passed. */
 export type SetScore = Pick<Grade, 'tasks' | 'answers' | 'hints' | 'solutions' | 'seconds'> & {
   readonly lessons: Score;
 };
 
-export interface StudentResult<R extends Row = Row> {
-  readonly name: string;
+export interface StudentResult<R extends Row = Row> extends Student<R> {
   /** The reported date of the latest hand-in. */
   readonly date: string | undefined;
   readonly sources: readonly string[];
-  /** Everything that was handed in under this name. */
-  readonly rows: readonly R[];
   /** For each lesson of the set, the hand-in that counts. */
   readonly counted: readonly (R | undefined)[];
   /** Undefined if none of the lessons was graded. */
   readonly score: SetScore | undefined;
   readonly remarks: readonly string[];
-}
-
-const confirmedGrade = (row: Row | undefined): Grade | undefined =>
-  row?.grade && !isUnconfirmed(row.grade) ? row.grade : undefined;
-
-/** The hand-in with the most tasks solved, then questions right, then steps passed. Of equal ones, it's the latest. */
-function bestOf<R extends Row>(rows: readonly R[]): R | undefined {
-  const count = (row: Row, key: keyof LessonScore): number => confirmedGrade(row)?.[key].passed ?? -1;
-  let best = rows;
-  for (const key of ['tasks', 'answers', 'steps'] as const) {
-    const most = Math.max(...best.map((row) => count(row, key)));
-    best = best.filter((row) => count(row, key) === most);
-  }
-  return latestOf(best);
 }
 
 function setScoreOf(lessons: readonly Lesson[], grades: readonly (Grade | undefined)[]): SetScore | undefined {
@@ -47,7 +31,7 @@ function setScoreOf(lessons: readonly Lesson[], grades: readonly (Grade | undefi
   return {
     tasks: sumOf(scores.map(({ tasks }) => tasks)),
     answers: sumOf(scores.map(({ answers }) => answers)),
-    lessons: { passed: scores.filter(({ steps }) => isFull(steps)).length, total: lessons.length },
+    lessons: { passed: scores.filter(isFinished).length, total: lessons.length },
     hints: sum('hints'),
     solutions: sum('solutions'),
     seconds: sum('seconds'),
@@ -62,16 +46,6 @@ function withLessonNumbers(byLesson: readonly (readonly string[])[], language: L
   });
 }
 
-/** Groups rows by name, whatever its case, and keeps their order. A row without a name stays alone. */
-function byStudent<R extends Row>(rows: readonly R[]): R[][] {
-  const groups = new Map<string | R, R[]>();
-  for (const row of rows) {
-    const key = row.name.toLowerCase() || row;
-    groups.set(key, [...(groups.get(key) ?? []), row]);
-  }
-  return [...groups.values()];
-}
-
 /** Each student's result. A lesson that was handed in more than once counts with its best hand-in. */
 export function studentsOf<R extends Row>(
   lessons: readonly Lesson[],
@@ -79,34 +53,41 @@ export function studentsOf<R extends Row>(
   language: LessonLanguage,
 ): StudentResult<R>[] {
   const { set, problems } = reportTexts[language];
-  const students = byStudent(rows);
-  const best = students.map((own) => lessons.map(({ id }) => bestOf(own.filter(({ lesson }) => lesson === id))));
+  const students = studentsIn(rows);
+  const best = students.map((one) => lessons.map(({ id }) => bestOf(one.rows.filter(({ lesson }) => lesson === id))));
   const remarks = new Map<R | undefined, readonly string[]>([[undefined, [set.missing]]]);
   for (const [at, lesson] of lessons.entries()) {
     const handedIn = best.flatMap((own) => own[at] ?? []);
     remarksOf(lesson, handedIn, language).forEach((sentences, index) => remarks.set(handedIn[index], sentences));
   }
-  return students.map((own, index) => {
+  return students.map((student, index) => {
+    const own = student.rows;
     const counted = best[index]!;
     const inSet = own.filter((row) => lessons.some(({ id }) => id === row.lesson));
-    const handIns = new Set(inSet.map(({ source, date }) => `${source} ${date}`)).size;
+    const handIns = new Set(inSet.map(({ key }) => key)).size;
     const strays = own.flatMap((row) => {
       if (!row.lesson) return row.problem ? problems[row.problem.reason](row.problem.detail ?? '') : [];
       const ids = row.set?.lessons.map((reference) => reference.split('.')[0]).join();
       const isForThis = inSet.includes(row) && (ids === undefined || ids === lessons.map(({ id }) => id).join());
       return isForThis ? [] : set.other(row.source);
     });
-    const byLesson = inSet.length > 0 ? counted.map((row) => remarks.get(row)!) : [];
+    const byLesson = (inSet.length > 0 ? lessons : []).map((lesson, at) => {
+      const ungraded = own.filter((row) => row.lesson === lesson.id && row !== counted[at] && !confirmedGrade(row));
+      return [...remarks.get(counted[at])!, ...remarksOf(lesson, ungraded, language).flat()];
+    });
     return {
-      name: latestOf(own)!.name,
-      date: latestOf(inSet.filter(({ date }) => date))?.date,
+      ...student,
+      date: inSet
+        .flatMap(({ date }) => date ?? [])
+        .sort()
+        .at(-1),
       sources: [...new Set(own.map(({ source }) => source))],
-      rows: own,
       counted,
       score: setScoreOf(lessons, counted.map(confirmedGrade)),
       remarks: [
         ...new Set(strays.map(cleanName)),
         ...(handIns > 1 ? [set.several(handIns)] : []),
+        ...rivalRemarks(student, language),
         ...withLessonNumbers(byLesson, language),
       ],
     };

@@ -1,8 +1,9 @@
 import { useMemo, useState, type FormEvent } from 'react';
 import { useStore } from 'zustand';
 import { exportFile } from '../../../app/export/exports.ts';
-import { isUnconfirmed } from '../logic/result.ts';
-import { gradebooks, gradesCsv } from '../logic/gradebook.ts';
+import { confirmedGrade } from '../logic/result.ts';
+import { gradebooks, gradesCsv, gradeWarnings } from '../logic/gradebook.ts';
+import { studentsIn } from '../logic/students.ts';
 import { useLanguage, useTexts } from '../../../app/i18n/index.ts';
 import { Button, Icon } from '../../../app/ui/index.ts';
 import { FileButton } from '../../../app/ui/FileButton.tsx';
@@ -76,12 +77,13 @@ function Toolbar({ entries, onClear }: { readonly entries: readonly Entry[]; rea
   const isCanceled = useStore(grader.state, (state) => state.isCanceled);
   const total = entries.length;
   const done = entries.filter((entry) => !isWaiting(entry)).length;
-  const graded = entries.filter(({ grade }) => grade && !isUnconfirmed(grade));
-  const count = new Set(graded.map(({ name }) => name.toLowerCase())).size;
+  const graded = entries.filter(confirmedGrade);
+  const count = studentsIn(entries).filter(({ rows }) => rows.some(confirmedGrade)).length;
   const phase = !lesson ? 'noLesson' : done === total ? 'done' : isCanceled ? 'canceled' : 'running';
   const [format, setFormat] = useState('');
+  const gradebook = gradebooks.find((name) => lesson?.graded && name === format);
+  const warnings = phase === 'done' ? gradeWarnings(byName(entries), language, gradebook) : [];
   const download = (): void => {
-    const gradebook = gradebooks.find((name) => lesson!.graded && name === format);
     const csv = gradesCsv(lessonsOf(assigned), byName(entries), language, gradebook);
     void exportFile(`${fileNameOf(titleOf(assigned!, language), gradebook ?? 'grades')}.csv`, csv);
   };
@@ -119,6 +121,11 @@ function Toolbar({ entries, onClear }: { readonly entries: readonly Entry[]; rea
         <Icon name="download" />
         {t('grade.csv')}
       </Button>
+      {warnings.length > 0 && (
+        <div className="homework__error" role="alert">
+          {warnings.join('\n')}
+        </div>
+      )}
     </div>
   );
 }

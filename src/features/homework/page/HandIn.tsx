@@ -17,6 +17,7 @@ import { pageAddress } from '../../../app/ui/page-address.ts';
 import { fileNameOf } from './assigned.ts';
 import { CopyLink, LONG_LINK } from './CopyLink.tsx';
 import { Frame } from './Frame.tsx';
+import { browserId } from './random-id.ts';
 import { violationText } from './violation.ts';
 
 interface HandInProps {
@@ -61,7 +62,7 @@ interface SendProps {
 /** Offers a hand-in as a file and as a link, with today's date. */
 export function Send({ handIn: undated, title, name }: SendProps) {
   const { t } = useTexts('homework');
-  const handIn = useMemo(() => ({ ...undated, date: new Date().toISOString() }), [undated]);
+  const handIn = useMemo(() => ({ ...undated, date: new Date().toISOString(), browserId: browserId() }), [undated]);
   const link = useMemo(() => pageAddress() + handInLink(handIn), [handIn]);
   // Without the seed, so that Secrets that the lesson itself created don't count.
   const commands = useMemo(() => {

@@ -1,4 +1,4 @@
-import { useMemo, type ReactNode } from 'react';
+import { useEffect, useMemo, type ReactNode } from 'react';
 import { useStore } from 'zustand';
 import { exportFile } from '../../../app/export/exports.ts';
 import { useLanguage, useTexts } from '../../../app/i18n/index.ts';
@@ -15,6 +15,7 @@ import { useAreBuiltIn } from './built-in.ts';
 import { Checked } from './Checked.tsx';
 import { CopyLink, LONG_LINK } from './CopyLink.tsx';
 import { homeworkLink } from './homework-link.ts';
+import { handOuts } from './open.ts';
 import { assign, original } from './original.ts';
 
 /** A QR code of a longer link is too fine to scan from a projector. */
@@ -61,6 +62,7 @@ function Steps({ assigned, areBuiltIn }: StepsProps) {
   const { t } = useTexts('homework');
   const language = useLanguage();
   const { link, file, content } = useMemo(() => handOutOf(assigned, areBuiltIn), [assigned, areBuiltIn]);
+  useEffect(() => handOuts.setState((count) => count + 1), []);
   const first = assigned.lessons[0]!;
   const name = fileNameOf(titleOf(assigned, language));
   const isLong = link.length > LONG_LINK;

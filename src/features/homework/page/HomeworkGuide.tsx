@@ -9,7 +9,7 @@ import { lazy } from '../../../app/ui/lazy.tsx';
 import type { Violation } from '../logic/means.ts';
 import { lessonsOf } from './assigned.ts';
 import { openHomework } from './open.ts';
-import { findSet } from './set-work.ts';
+import { findSet } from './assigned-work.ts';
 import { isLastCommand, takeBack, useViolation, violationIn, violationText } from './violation.ts';
 import { WorkRecorder } from './work.ts';
 import './bar.css';

@@ -4,10 +4,12 @@ import { tasksOf } from '../../lesson/logic/index.ts';
 import { dateText, totalIn } from '../logic/report.ts';
 import { type Grade, isUnconfirmed, type Score } from '../logic/result.ts';
 import type { SetScore } from '../logic/set-report.ts';
+import { countedRows } from '../logic/students.ts';
 import type { LoadedLesson } from '../../lesson/page/index.ts';
 import { formatSpan, useLanguage, useTexts } from '../../../app/i18n/index.ts';
 import { Glyph } from '../../../app/ui/index.ts';
 import type { Entry } from './grader.ts';
+import { Regroup } from './Regroup.tsx';
 import { remarksOf, type Remark } from './remarks.ts';
 import { lastReplayedId, openReplay } from './replay.ts';
 
@@ -19,13 +21,13 @@ const GRADED_COLUMNS: readonly Column[] = ['points', 'byTask', 'hints', 'time'];
 const collator = new Intl.Collator(undefined, { numeric: true });
 
 /** Rows without a name come last. */
-export const byName = (entries: readonly Entry[]): Entry[] =>
+export const byName = <E extends Entry>(entries: readonly E[]): E[] =>
   entries.toSorted((a, b) => Number(a.name === '') - Number(b.name === '') || collator.compare(a.name, b.name));
 
 /** The whole row acts as its name's button, unless the user is selecting text. */
 function openRow({ currentTarget, target }: MouseEvent): void {
-  const button = currentTarget.querySelector('button');
-  if (!button?.contains(target as Node) && getSelection()?.isCollapsed) button?.click();
+  const button = currentTarget.querySelector<HTMLElement>('th > button');
+  if (!(target as Element).closest('button') && getSelection()?.isCollapsed) button?.click();
 }
 
 interface ResultsProps {
@@ -38,7 +40,7 @@ export function Results({ entries, lesson }: ResultsProps) {
   const language = useLanguage();
   // Without an original, nothing tells the lessons of a set apart.
   const rows = useMemo(
-    () => byName(entries.filter(({ set }, at) => lesson || !set || set !== entries[at - 1]?.set)),
+    () => byName(countedRows(entries.filter(({ set }, at) => lesson || !set || set !== entries[at - 1]?.set))),
     [entries, lesson],
   );
   const remarks = useMemo(() => (lesson ? remarksOf(lesson, rows, language) : []), [lesson, rows, language]);
@@ -48,7 +50,8 @@ export function Results({ entries, lesson }: ResultsProps) {
       {rows.map((entry, index) => (
         <EntryRow key={entry.id} remarks={remarks[index]} {...{ entry, lesson, columns }}>
           {entry.studentId && <small>{entry.studentId}</small>}
-          <Source {...entry} />
+          <Source source={entry.source} date={entry.date} />
+          {entry.student && <Regroup student={entry.student} />}
         </EntryRow>
       ))}
     </Table>

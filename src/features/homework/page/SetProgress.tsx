@@ -3,14 +3,15 @@ import { useLanguage, useTexts } from '../../../app/i18n/index.ts';
 import { navigate, store } from '../../../app/state/index.ts';
 import { Button } from '../../../app/ui/index.ts';
 import { textIn } from '../../lesson/page/index.ts';
-import { sumOf } from '../logic/score.ts';
+import { isFinished, sumOf } from '../logic/score.ts';
 import { type Assigned, titleOf } from './assigned.ts';
+import { workKey } from './assigned-work.ts';
 import { Frame } from './Frame.tsx';
 import { Send, scoreText } from './HandIn.tsx';
-import { homeworkKey } from './kept-homework.ts';
 import { openHomework } from './open.ts';
-import { handInSetOf, type Standing, standingsIn, startInSet } from './set-work.ts';
+import { handInSetOf, type Standing, standingsIn } from './set-work.ts';
 import { offerAgain } from './Start.tsx';
+import { startHomework } from './work.ts';
 
 interface SetProps {
   readonly assigned: Assigned;
@@ -28,11 +29,16 @@ export function SetProgress({ assigned, name }: SetProps) {
   const { t } = useTexts('homework');
   const language = useLanguage();
   const standings = useMemo(() => standingsIn(assigned, name), [assigned, name]);
-  const current = standings.findIndex(({ lesson }) => homeworkKey(lesson, name) === store().activity.current.lesson);
-  const unfinished = [...standings.slice(Math.max(0, current)), ...standings].filter(({ isAtEnd }) => !isAtEnd);
+  const current = standings.findIndex(
+    ({ lesson }) => workKey(lesson, name, assigned) === store().activity.current.lesson,
+  );
+  const unfinished = [...standings.slice(Math.max(0, current)), ...standings].filter(({ score }) => !isFinished(score));
   // Someone who comes back continues a lesson that they have begun.
   const next = unfinished.find(({ homework }) => current < 0 && homework) ?? unfinished[0];
-  const open = (standing: Standing): void => (navigate({ dialog: null }), startInSet(assigned, standing, name));
+  const open = ({ lesson, files }: Standing): void => {
+    navigate({ dialog: null });
+    startHomework(lesson, files, name, assigned);
+  };
   const title = titleOf(assigned, language);
   return (
     <Frame title={t('start.titled', { title })} onClose={() => current < 0 && offerAgain(assigned)}>
@@ -50,7 +56,7 @@ export function SetProgress({ assigned, name }: SetProps) {
             {standing.homework && (
               <small>
                 {[
-                  standing.isAtEnd
+                  isFinished(standing.score)
                     ? t('set.finished')
                     : t('work.atStep', { step: standing.homework.work.visits.length }),
                   scoreText(standing.score),
@@ -85,7 +91,7 @@ export function SetHandIn({ assigned, name }: SetProps) {
   const language = useLanguage();
   const standings = useMemo(() => standingsIn(assigned, name), [assigned, name]);
   const handIn = useMemo(() => handInSetOf(assigned, standings), [assigned, standings]);
-  const left = standings.filter(({ isAtEnd }) => !isAtEnd).length;
+  const left = standings.filter(({ score }) => !isFinished(score)).length;
   return (
     <Frame title={t('handIn.title')}>
       <p>

@@ -6,6 +6,7 @@ import { type LoadedLesson, textIn } from '../../lesson/page/index.ts';
 import { isFull } from '../logic/score.ts';
 import { type StudentResult, studentsOf } from '../logic/set-report.ts';
 import { type Entry, isWaiting } from './grader.ts';
+import { Regroup } from './Regroup.tsx';
 import { type Remark, remarksOf } from './remarks.ts';
 import { byName, type Column, EntryRow, ResultRow, Source, Table } from './Results.tsx';
 
@@ -55,6 +56,7 @@ export function SetResults({ entries, lessons }: SetResultsProps) {
                 <bdi>{name}</bdi>
               )}
               <Source source={sources.join(', ')} date={date} />
+              {isDone && <Regroup student={student} />}
             </ResultRow>
             {isOpen &&
               counted.map(

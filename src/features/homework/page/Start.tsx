@@ -1,6 +1,6 @@
 import { useId, useState, type FormEvent } from 'react';
 import { cleanName, MAX_NAME_LENGTH } from '../../lesson/logic/index.ts';
-import { startedWork } from './kept-homework.ts';
+import { namesIn } from './assigned-work.ts';
 import { textIn } from '../../lesson/page/index.ts';
 import { translate, useLanguage, useTexts } from '../../../app/i18n/index.ts';
 import { navigate, store } from '../../../app/state/index.ts';
@@ -10,7 +10,6 @@ import { type Assigned, isSet, titleOf } from './assigned.ts';
 import { Frame } from './Frame.tsx';
 import { LessonList } from './LessonList.tsx';
 import { openHomework, removeHomeworkLink } from './open.ts';
-import { startInSet } from './set-work.ts';
 import { startHomework } from './work.ts';
 
 /** Call this when the dialog is closed. It replaces the link in the address bar with a notice. */
@@ -29,17 +28,15 @@ export function Start({ assigned }: { readonly assigned: Assigned }) {
   const language = useLanguage();
   const first = assigned.lessons[0]!;
   const id = useId();
-  const [started] = useState(() => [
-    ...new Set(assigned.lessons.flatMap(({ lesson }) => startedWork(lesson).map((work) => work.name))),
-  ]);
+  const set = isSet(assigned) ? assigned : undefined;
+  const [started] = useState(() => [...new Set(assigned.lessons.flatMap(({ lesson }) => namesIn(lesson, set)))]);
   const [name, setName] = useState('');
   const [isMissing, setMissing] = useState(false);
   const start = (chosen: string): void => {
     removeHomeworkLink();
-    if (isSet(assigned) && started.includes(chosen)) return openHomework({ view: 'set', assigned, name: chosen });
+    if (set && started.includes(chosen)) return openHomework({ view: 'set', assigned, name: chosen });
     navigate({ dialog: null });
-    if (isSet(assigned)) startInSet(assigned, first, chosen);
-    else startHomework(first.lesson, first.files, chosen);
+    startHomework(first.lesson, first.files, chosen, set);
   };
   const submit = (event: FormEvent): void => {
     event.preventDefault();

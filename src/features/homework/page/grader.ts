@@ -11,10 +11,11 @@ export interface Entry extends Row {
   readonly handIn?: HandIn;
 }
 
-/** What the teacher has added: a text with hand-ins, or a file that couldn't be read. */
-export type Input = { readonly source: string } & (
-  { readonly text: string } | { readonly reason: 'tooLarge' | 'notHandIn' | 'damaged' }
-);
+/** What the teacher has added: a text with hand-ins, a file that couldn't be read, or the choice of a row's hand-ins. */
+export type Input =
+  | { readonly source: string; readonly text: string }
+  | { readonly source: string; readonly reason: 'tooLarge' | 'notHandIn' | 'damaged' }
+  | { readonly keys: readonly string[]; readonly group: string };
 
 export const isWaiting = ({ grade, problem }: Row): boolean => !grade && !problem;
 
@@ -74,6 +75,14 @@ export class Grader {
     if (!this.isNew(source)) return;
     this.run([...this.state.getState().entries, { id: this.nextId++, name: '', source, problem: { reason } }]);
     this.note({ source, reason });
+  }
+
+  /** Gives the hand-ins with these keys a row of their own. `group` must be new. */
+  regroup(keys: readonly string[], group: string): void {
+    this.state.setState(({ entries }) => ({
+      entries: entries.map((entry) => (keys.includes(entry.key!) ? { ...entry, group } : entry)),
+    }));
+    this.note({ keys, group });
   }
 
   /** Stops grading. The finished rows stay. */

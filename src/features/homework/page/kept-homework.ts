@@ -1,14 +1,16 @@
 import type { Work } from '../logic/hand-in.ts';
 import type { Violation } from '../logic/means.ts';
 import { containingText, continuesLog, hasAnswersOf, type Lesson } from '../../lesson/logic/index.ts';
-import { StoredWork, workKeys, workText } from '../../../app/state/storage/stored-work.ts';
+import { StoredWork, workText } from '../../../app/state/storage/stored-work.ts';
 import type { OwnLesson } from '../../lesson/page/index.ts';
 
 /** A lesson that a student has started as homework. The browser keeps it after they leave the lesson. */
 export interface Homework extends OwnLesson {
   readonly work: Work;
-  /** The ID of the set that it was last opened from. */
+  /** The ID of the set that it belongs to. */
   readonly set?: string | undefined;
+  /** A hash of the shared work that `workIn` has considered, so that it doesn't come back after Start over. */
+  readonly inherited?: string | undefined;
   /** What doesn't count. Finding it takes the lesson's cluster, which a set's list of lessons doesn't have. */
   readonly violation?: Violation | undefined;
 }
@@ -16,7 +18,8 @@ export interface Homework extends OwnLesson {
 const PREFIX = 'homework:';
 
 /** The key that opens a student's homework: `enterLesson(key)`. */
-export const homeworkKey = ({ id, revision }: Lesson, name: string): string => `${PREFIX}${id}@${revision}/${name}`;
+export const homeworkKey = ({ id, revision }: Lesson, name: string, assignment = ''): string =>
+  `${PREFIX}${id}@${revision}${assignment}/${name}`;
 
 const storageKey = (key: string) => `kubeglass.${PREFIX}${key.slice(PREFIX.length)}` as const;
 
@@ -35,16 +38,16 @@ function readHomework(text = ''): Homework | undefined {
   }
 }
 
-/** Whether one stored homework is further along than another: by steps, then by answers, and then by commands. */
-function isAhead(oneText: string, otherText: string): boolean {
-  const [one, other] = [readHomework(oneText)?.work, readHomework(otherText)?.work];
+/** Whether one's work is further along than another's: by steps, then by answers, and then by commands. */
+export function isAhead(one: Work | undefined, other: Work | undefined): boolean {
   if (!one || !other) return one !== undefined;
   const answers = Object.keys(one.answers).length - Object.keys(other.answers).length;
   return (one.visits.length - other.visits.length || answers || one.commands.length - other.commands.length) > 0;
 }
 
 /** Where a tab saves homework. It never overwrites what another tab has taken further. */
-export const storedHomework = (key: string): StoredWork => new StoredWork(storageKey(key), { isAhead });
+export const storedHomework = (key: string): StoredWork =>
+  new StoredWork(storageKey(key), { isAhead: (a, b) => isAhead(readHomework(a)?.work, readHomework(b)?.work) });
 
 /** Reads the text under a storage key. Returns undefined for other work. */
 export const homeworkAt = (key: string, text: string): Homework | undefined =>
@@ -60,9 +63,3 @@ export const mergeHomework = (key: string, stored: string, restored: string): st
 /** Returns undefined if there is no homework with this key, or if it is damaged. */
 export const findHomework = (key: string): Homework | undefined =>
   key.startsWith(PREFIX) ? readHomework(workText(storageKey(key))) : undefined;
-
-/** The work that anyone has started on this lesson in this browser, sorted by name. */
-export const startedWork = (lesson: Lesson): Work[] =>
-  workKeys()
-    .filter((key) => key.startsWith(storageKey(homeworkKey(lesson, ''))))
-    .flatMap((key) => readHomework(workText(key))?.work ?? []);

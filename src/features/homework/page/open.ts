@@ -21,6 +21,9 @@ type HomeworkView =
 
 export const homeworkView = createStore<HomeworkView>()(() => ({ view: 'handOut' }));
 
+/** Counts the times that the teacher was shown a link or file to hand out. */
+export const handOuts = createStore(() => 0);
+
 export function openHomework(view: HomeworkView): void {
   homeworkView.setState(view, true);
   navigate({ dialog: 'homework' });

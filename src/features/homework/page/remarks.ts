@@ -1,6 +1,7 @@
 import { feedbackOf } from '../logic/feedback.ts';
 import { remarksOf as sentencesOf } from '../logic/report.ts';
 import { isUnconfirmed, type Note, type Row } from '../logic/result.ts';
+import type { Counted } from '../logic/students.ts';
 import { type LessonText, plainText } from '../../lesson/logic/index.ts';
 import { type LoadedLesson, textIn } from '../../lesson/page/index.ts';
 import { translate, type Language } from '../../../app/i18n/index.ts';
@@ -35,7 +36,7 @@ function outcomeOf({ grade, problem }: Row, lesson: LoadedLesson, language: Lang
 }
 
 /** For each row, its outcome and then the sentences that the CSV has too. */
-export function remarksOf(lesson: LoadedLesson, rows: readonly Row[], language: Language): Remark[][] {
+export function remarksOf(lesson: LoadedLesson, rows: readonly Counted[], language: Language): Remark[][] {
   return sentencesOf(lesson, rows, language).map((sentences, index) => {
     const row = rows[index]!;
     const toneOf = (at: number): Tone => (row.problem || isFailure(row.grade?.notes[at]) ? 'bad' : 'done');

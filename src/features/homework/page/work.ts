@@ -1,7 +1,9 @@
 import { revisionFor, type Work } from '../logic/hand-in.ts';
 import { continuesLog, hasAnswersOf, type Lesson, lessonFor } from '../../lesson/logic/index.ts';
 import { parseSessionFile } from '../../../protocol/sessions/session-file.ts';
-import { findHomework, homeworkKey, storedHomework, type Homework } from './kept-homework.ts';
+import type { Assigned } from './assigned.ts';
+import { keepSet, workIn, workKey } from './assigned-work.ts';
+import { findHomework, storedHomework, type Homework } from './kept-homework.ts';
 import { activePlayer, type LoadedLesson, type Player } from '../../lesson/page/index.ts';
 import { translate } from '../../../app/i18n/index.ts';
 import { navigate, store, type Notice } from '../../../app/state/index.ts';
@@ -22,12 +24,14 @@ const tell = (message: string, more: Partial<Notice>): void =>
 let opening: string | undefined;
 
 /** Starts a student's homework, or continues it if this browser has work under that name. */
-export function startHomework(lesson: Lesson, { source, translation }: LessonFiles, name: string, set?: string): void {
-  const key = homeworkKey(lesson, name);
-  const stored = findHomework(key);
-  if (store().activity.current.lesson === key && !isOutOfDate(key) && stored?.set === set) return;
+export function startHomework(lesson: Lesson, files: LessonFiles, name: string, set?: Assigned): void {
+  const key = workKey(lesson, name, set);
+  const stored = workIn(lesson, name, set);
+  const isOpen = store().activity.current.lesson === key && stored?.inherited === findHomework(key)?.inherited;
+  if (isOpen && !isOutOfDate(key)) return;
   const empty = { name, commands: [], nowUs: 0, visits: [], answers: {}, hints: {}, seconds: 0 };
-  const homework = { ...stored, source, translation: translation.trim() === '' ? undefined : translation, set };
+  const translation = files.translation.trim() === '' ? undefined : files.translation;
+  const homework = { ...stored, source: files.source, translation, set: set && keepSet(set) };
   openWork(key, lessonFor(lesson, name), { ...homework, work: stored?.work ?? empty });
 }
 

@@ -90,7 +90,7 @@ test('failed tests are named in the language of the results', { timeout: 240_000
     'points: 1\ncheck: [{get: cm/a, label: Exists}]\nsolution: kubectl create cm a',
   );
   writeFileSync(at('quiz.md'), quiz);
-  writeFileSync(at('quiz.ko.md'), file('translation: ko', 'labels: [컨피그맵 생성]'));
+  writeFileSync(at('quiz.ko.MD'), file('translation: ko', 'labels: [컨피그맵 생성]'));
   const work = { name: 'Ada', commands: [], nowUs: 0, visits: [], answers: {}, hints: {}, seconds: 60 };
   const commands = [{ atUs: 0, command: { type: 'kubectl', line: 'create cm b' } }] as const;
   const tasks = { task: { startUs: 0, endUs: 0, commands } };
@@ -101,6 +101,35 @@ test('failed tests are named in the language of the results', { timeout: 240_000
   const argv = [bin, 'grade', 'quiz.md', 'ada.json', '--language', 'ko'];
   const { stdout } = spawnSync(process.execPath, argv, { cwd: folder, encoding: 'utf8' });
   expect(stdout).toContain('  - 1번 문제 실패: “컨피그맵 생성”.');
+});
+
+test('a gradebook has each student once, and the command says who shares an ID', { timeout: 240_000 }, () => {
+  const quiz =
+    '---\nkubeglass: 1\nid: exam\ntitle: Exam\ngraded: {}\nscenario: {nodes: 1}\n---\n## Task\n```yaml step\nid: task\npoints: 5\ncheck: [{get: cm/a, label: Exists}]\nsolution: kubectl create cm a\n```\n';
+  writeFileSync(at('exam.md'), quiz);
+  mkdirSync(at('exam'));
+  const write = (file: string, name: string, studentId: string, line: string): void => {
+    const work = { name, commands: [], nowUs: 0, visits: [], answers: {}, hints: {}, seconds: 60 };
+    const tasks = {
+      task: { startUs: 0, endUs: 0, commands: [{ atUs: 0, command: { type: 'kubectl', line } }] },
+    } as const;
+    writeFileSync(at(file), handInText({ ...handInOf(lessonFor(lessonFrom(quiz), name), work), studentId, tasks }));
+  };
+  write('exam/ana-1.json', 'Ana', '1', 'create cm a');
+  write('exam/ana-2.json', 'Ana', '1', 'create cm b');
+  for (const file of ['exam/cy.json', 'exam/cy (1).json']) write(file, 'Cy', '3', 'create cm c');
+  write('di.json', 'Di', '3', 'create cm d');
+  const grade = (...words: string[]) =>
+    spawnSync(process.execPath, [bin, 'grade', 'exam.md', ...words], { cwd: folder, encoding: 'utf8' });
+  expect(grade('exam', '--csv', 'moodle.csv', '--gradebook', 'moodle')).toMatchObject({
+    status: 0,
+    stdout: expect.stringContaining('3 graded, 0 not graded'),
+  });
+  expect(readFileSync(at('moodle.csv'), 'utf8')).toBe('"ID number","Name","Exam"\r\n"1","Ana",5\r\n"3","Cy",0\r\n');
+  expect(grade('exam/cy.json', 'di.json')).toMatchObject({
+    status: 1,
+    stderr: expect.stringContaining('Cy (exam/cy.json), Di (di.json), who share the student ID 3.'),
+  });
 });
 
 test.each([

@@ -88,6 +88,14 @@ test('graded homework goes from hand-out to CSV, with an honest, a partial and a
   await drop({ 'older.json': JSON.stringify(older) });
   await shows('Graded 3 of 4');
   expect(rowOf('older.json')).toMatch(/\|Unconfirmed\|\|.*Not graded: .*kubectl set removed.*was 0 and is now 1/);
+
+  await drop({ 'same-id.json': copied.replace('"009"', '"007"') });
+  await shows('Gradebook files leave out Ada (honest.json), Cy (same-id.json), who share the student ID 007.');
+  fireEvent.change(await find('combobox', 'CSV format'), { target: { value: 'moodle' } });
+  expect(await download('Download CSV')).not.toContain('"007"');
+  await press('Merge with Cy');
+  expect(await download('Download CSV')).toMatch(/^"007",.*,6\r$/m);
+  expect(screen.queryByText(/share the student ID/)).toBeNull();
 });
 
 test('exam tasks become homework, whose original is kept when the next one replaces it', async () => {

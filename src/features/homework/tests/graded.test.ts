@@ -14,6 +14,7 @@ import { gradebookCsv } from '../logic/gradebook.ts';
 import { handInOf, readHandIns, type HandIn } from '../logic/hand-in.ts';
 import { csvOf, remarksOf, totalIn } from '../logic/report.ts';
 import type { Row } from '../logic/result.ts';
+import { countedRows } from '../logic/students.ts';
 
 const source = readFileSync(new URL('../../lesson/tests/graded-example.md', import.meta.url), 'utf8').replace(
   'scenario:',
@@ -115,7 +116,7 @@ test('the CSV adds the ID and the points after the usual columns, and gradebooks
   );
   const twice = [ada, { ...ada, name: 'Cy', grade: { ...ada.grade!, commands: [] } }];
   expect(gradebookCsv(original, twice, 'moodle')).toBe('"ID number","Name","Deployments and Services"\r\n');
-  expect(remarksOf(original, twice, 'en')[0]).toEqual([expect.stringContaining('same student ID')]);
+  expect(remarksOf(original, countedRows(twice), 'en')[0]).toEqual([expect.stringContaining('same student ID')]);
 });
 
 test('an ID that could end its CSV cell is refused, and work beyond the time limit is noted', () => {

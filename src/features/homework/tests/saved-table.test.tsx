@@ -5,6 +5,7 @@ import { createBackup } from '../../../app/shell/sessions/backup-file.ts';
 import { store } from '../../../app/state/index.ts';
 import { memorySessions } from '../../../app/state/session/index.ts';
 import { handInOf, handInText } from '../logic/hand-in.ts';
+import { studentsIn } from '../logic/students.ts';
 import type { Grader } from '../page/grader.ts';
 import { homeworkTexts } from '../text/index.ts';
 
@@ -68,4 +69,18 @@ test('a damaged table opens with the rows that can be read', async () => {
   (await loadTable()).add('ada.json', handInBy('Ada'));
   localStorage.setItem('kubeglass.grades', `{"source":\nnull\n${localStorage.getItem('kubeglass.grades')}`);
   expect(rowsOf(await loadTable())).toEqual(['ada.json: Ada']);
+});
+
+test("the teacher's latest merge or split is back after a reload", async () => {
+  await openStore();
+  const table = await loadTable();
+  table.add('a.json', handInBy('Ada'));
+  table.add('b.json', handInBy('Ada').replace('"seconds":1', '"seconds":2'));
+  const keys = table.state.getState().entries.map(({ key }) => key!);
+  const studentCount = async (): Promise<number> => studentsIn((await loadTable()).state.getState().entries).length;
+  expect(await studentCount()).toBe(2);
+  table.regroup(keys, 'merged');
+  expect(await studentCount()).toBe(1);
+  for (const key of keys) table.regroup([key], key);
+  expect(await studentCount()).toBe(2);
 });

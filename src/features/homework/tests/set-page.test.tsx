@@ -1,11 +1,16 @@
-import { fireEvent, screen, within } from '@testing-library/react';
+import { fireEvent, screen, waitFor, within } from '@testing-library/react';
 import { expect, test } from 'vitest';
 import { type App, openApp } from '../../../../tests/harness/app.tsx';
 import { download } from '../../../../tests/harness/app/download.ts';
 import { click, find, press, shows } from '../../../../tests/harness/app/find.ts';
-import { builtInLesson, webLesson } from '../../../../tests/harness/lessons.ts';
+import { builtInLesson, lessonFrom, webLesson } from '../../../../tests/harness/lessons.ts';
+import { activePlayer } from '../../lesson/page/index.ts';
 import { pressInLesson } from '../../lesson/tests/lesson-page.ts';
+import { handInText, readHandIns } from '../logic/hand-in.ts';
+import { homeworkLink } from '../page/homework-link.ts';
+import { grader } from '../page/page-grader.ts';
 import { drop, linkIn, openElsewhere } from './dialog.ts';
+import { Student } from './student.ts';
 
 const lessonFile = (id: string): string =>
   webLesson(['Read'], [`Create ${id}`, `check: [{get: cm/${id}}]\nsolution: kubectl create cm ${id}`])
@@ -87,4 +92,68 @@ test('the first hour has a short link, and its hand-ins name it to a teacher wit
   await press('Grade that homework');
   await shows('Graded 1 student.');
   expect(await find('row', /^Bo/)).toHaveTextContent(/0 of 19.*0 of 18.*0 of 9/);
+});
+
+const setLink = (title: string): string =>
+  homeworkLink(
+    title,
+    ['a', 'b'].map((id) => ({ source: lessonFile(id), translation: '' })),
+  );
+
+test('a lesson has its own work in each set, and is finished once its last task is passed', async () => {
+  const app = await openApp({ hash: setLink('Week 1') });
+  await start('Ada');
+  await pressInLesson('Next');
+  await app.command({ type: 'kubectl', line: 'create cm a' });
+  await waitFor(() => expect(activePlayer.getState().player!.visits[1]!.passedUs).toBeDefined());
+  await press('Hand in');
+  await shows("One lesson isn't finished in this browser.");
+  await pressInDialog('Close');
+
+  location.hash = setLink('Week 2');
+  await shows('Homework: Week 2');
+  expect(screen.queryByRole('button', { name: /^Continue as/ })).toBeNull();
+  await start('Ada');
+  await pressInLesson('Next');
+  await press('Start over');
+  await press('Start over', await find('dialog', 'Start this lesson over?'));
+  await shows('This lesson of your homework started over.');
+  await waitFor(() => expect(screen.getByText('Lesson 1 of 2')).toBeEnabled());
+  await press('Lesson 1 of 2');
+  await shows('Ada: 0 of 2 tasks solved');
+
+  location.hash = setLink('Week 1');
+  await press('Continue as Ada');
+  await shows('Ada: 1 of 2 tasks solved');
+  await pressInDialog('Hand in');
+  const handIn = await linkIn('Hand-in link');
+  expect(readHandIns(handIn)).toMatchObject([{ value: { browserId: localStorage.getItem('kubeglass.browser-id') } }]);
+  await openElsewhere(app, handIn);
+  await drop({ 'a.md': lessonFile('a'), 'b.md': lessonFile('b') });
+  await shows('Graded 1 student.');
+  expect(await find('row', /^Ada/)).toHaveTextContent('1 of 2–1 of 2');
+});
+
+test('the teacher merges and splits the rows of two students with one name', async () => {
+  await openHandOut();
+  grader.clear();
+  const lesson = lessonFrom(lessonFile('a'));
+  const handInBy = (name: string, until: number, browserId: string): string =>
+    handInText({ ...new Student(lesson, name).solve(until).handIn(), browserId });
+  await drop({ 'a.md': lessonFile('a'), 'b.md': lessonFile('b') });
+  await find('textbox', 'Homework link');
+  await drop({
+    'x.json': handInBy('Min', 2, 'x'),
+    'y.json': handInBy('Min', 1, 'y'),
+    'z.json': handInBy('Bo', 1, 'z'),
+  });
+  const solved = async () => (await download('Download CSV')).match(/^"[^"]*",\d/gm);
+  await shows('Graded 3 students.');
+  expect(within(await find('row', /^Bo/)).getAllByRole('button')).toHaveLength(1);
+  expect(await solved()).toEqual(['"Bo",0', '"Min (1)",1', '"Min (2)",0']);
+  await press('Merge with Min (2)');
+  await shows('Graded 2 students.');
+  expect(await solved()).toEqual(['"Bo",0', '"Min",1']);
+  await press('Split into separate rows');
+  expect(await solved()).toEqual(['"Bo",0', '"Min (1)",1', '"Min (2)",0']);
 });

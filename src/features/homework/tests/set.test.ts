@@ -4,11 +4,11 @@ import { gradeRequests } from '../logic/grade-request.ts';
 import { gradeHandIn } from '../logic/grade.ts';
 import { type HandIn, handInLink, handInText, readHandIns, rowOf } from '../logic/hand-in.ts';
 import { homeworkFileText, misfitIn, readHomeworkFile } from '../logic/homework-file.ts';
-import { remarksOf } from '../logic/report.ts';
 import type { Row } from '../logic/result.ts';
 import { isRight, scoreOf } from '../logic/score.ts';
 import example from '../../lesson/tests/example.md?raw';
 import { setCsvOf, studentsOf } from '../logic/set-report.ts';
+import { countedRows } from '../logic/students.ts';
 import { Student } from './student.ts';
 
 const source = webLesson(['Read'], ['Task', 'check: [{get: cm/a}]\nsolution: kubectl create cm a']);
@@ -78,22 +78,19 @@ test("a hand-in for another set is noted, even if it has only this set's lessons
   expect(studentsOf(lessons, rows, 'en')[0]!.remarks[0]).toMatch(/^late is for other homework/);
 });
 
-test('of two hand-ins for one lesson, the notes say which is later', () => {
-  const handIn = begun(one, 'Ada');
-  const notes = (...changes: Partial<HandIn>[]): string[] =>
-    remarksOf(
-      one,
-      changes.flatMap((change) => rowsOf({ file: handInText({ ...handIn, ...change }) })),
-      'en',
-    )
-      .flat()
-      .map((note) => note.replace('Another hand-in has the same name.', '').trim());
-  expect(notes({ date: TUESDAY, seconds: 1 }, { date: MONDAY })).toEqual([
-    'This is the latest.',
-    'This is an earlier one.',
-  ]);
-  expect(notes({ seconds: 1 }, { seconds: 2 })[1]).toBe('Judging by the time spent, this is the latest.');
-  expect(notes({}, {})).toEqual(['', '']);
+test('of two equal hand-ins for one lesson, the later one counts', () => {
+  const handIn = { ...begun(one, 'Ada'), browserId: 'x' };
+  const counted = (a: Partial<HandIn>, b: Partial<HandIn>): string[] => {
+    const rows = rowsOf({ a: handInText({ ...handIn, ...a }), b: handInText({ ...handIn, ...b }) });
+    return countedRows(rows).map(({ source }) => source);
+  };
+  expect(counted({ date: TUESDAY, seconds: 1 }, { date: MONDAY })).toEqual(['a']);
+  expect(counted({ seconds: 1 }, { seconds: 2 })).toEqual(['b']);
+});
+
+test("a browser ID doesn't change the grade", () => {
+  const handIn = solved(one, 'Ada');
+  expect(gradeHandIn(one, { ...handIn, browserId: 'x' })).toEqual(gradeHandIn(one, handIn));
 });
 
 test('a wrong answer differs from none, and neither is right', () => {

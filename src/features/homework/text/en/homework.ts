@@ -156,7 +156,7 @@ export const homework = {
     link: 'Hand-in link',
     tooLong: 'Your work is too long for a link, so send the file.',
     contents:
-      'It contains your name, commands and answers, the hints that you opened, the time that you spent and the date.',
+      'It contains your name, commands and answers, the hints that you opened, the time that you spent, the date and a random ID of this browser.',
   },
   grade: {
     drop: 'Drop the hand-ins here, as files or a folder, or paste their links.',
@@ -212,6 +212,8 @@ export const homework = {
     solutions_one: 'Opened 1 solution',
     solutions_other: 'Opened {{count}} solutions',
     replay: 'Open the replay',
+    split: 'Split into separate rows',
+    merge: 'Merge with {{name}}',
     waiting: 'Not graded yet',
     unconfirmed: 'Unconfirmed',
     complete: 'Complete',
