@@ -1,12 +1,12 @@
 // What each part of the running order says and offers.
-import { useState, type ReactNode } from 'react';
+import { useEffect, useState, type ReactNode } from 'react';
 import { useStore } from 'zustand';
 import { useTexts } from '../../../app/i18n/index.ts';
 import { store } from '../../../app/state/index.ts';
 import { Button } from '../../../app/ui/index.ts';
 import type { TeacherView } from '../../classroom/page/JoinCode.tsx';
 import { ShopsButton } from '../../classroom/page/shops/ShopsButton.tsx';
-import { openHomework } from '../../homework/page/open.ts';
+import { handOuts, openHomework } from '../../homework/page/open.ts';
 import { openDialogFor, presentDeck, presentJoining, previewDeck } from './decks.ts';
 import { finish, place, type DeckPart, type Part } from './place.ts';
 import { RoundsCode } from './RoundsCode.tsx';
@@ -82,12 +82,13 @@ function DeckButtons({ part }: { readonly part: DeckPart }) {
 
 function HomeworkButtons() {
   const { t } = useTexts('homeworkMenu');
+  useEffect(() => handOuts.subscribe(() => finish('homework')), []);
   return (['handOut', 'grade'] as const).map((view) => (
     <Button
       key={view}
       look={view === 'handOut' ? 'primary' : 'plain'}
       aria-haspopup="dialog"
-      onClick={() => (view === 'handOut' && finish('homework'), openHomework({ view }))}
+      onClick={() => openHomework({ view })}
     >
       {t(`tabs.${view}`)}
     </Button>

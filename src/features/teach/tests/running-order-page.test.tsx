@@ -78,3 +78,14 @@ test("a backup takes the teacher's place to a browser that has none", async () =
   await restore();
   expect(stored()).toMatchObject({ part: 'recap' });
 });
+
+test('Homework is ticked once a lesson is chosen', async () => {
+  await openApp();
+  await click('tab', 'Teach');
+  await press(/Homework/);
+  await press('Hand out');
+  await click('checkbox', /^Rolling updates/);
+  expect(place.getState().done).toEqual([]);
+  await press('Use this lesson');
+  await waitFor(() => expect(place.getState().done).toEqual(['homework']));
+});
