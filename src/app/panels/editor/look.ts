@@ -2,6 +2,7 @@ import { HighlightStyle, syntaxHighlighting } from '@codemirror/language';
 import { EditorView } from '@codemirror/view';
 import { tags } from '@lezer/highlight';
 import { styleNonce } from '../../ui/style-nonce.ts';
+import { maskedText } from './masked-text.ts';
 
 const theme = EditorView.theme({
   '&': { height: '100%', fontSize: 'var(--type-small)', backgroundColor: 'transparent', color: 'var(--ink)' },
@@ -53,4 +54,4 @@ const colours = HighlightStyle.define([
 ]);
 
 /** The editor theme. It uses our design tokens in both themes and sets the CSP nonce on its styles. */
-export const look = [theme, syntaxHighlighting(colours), EditorView.cspNonce.of(styleNonce)];
+export const look = [theme, syntaxHighlighting(colours), EditorView.cspNonce.of(styleNonce), maskedText];

@@ -7,7 +7,8 @@ import { keep, kept } from '../../../../app/state/index.ts';
 import type { ServerFeed } from '../../../../app/state/activities/server-feed.ts';
 import { labelMask } from '../../../../app/kit/names/label-mask.ts';
 import { Button } from '../../../../app/ui/index.ts';
-import { maskPage } from './mask-page.ts';
+import { PageMask } from './mask-page.ts';
+import { MASK, namesPattern, STUDENT_ID } from './without-names.ts';
 
 /** Holds each student's number, as `id=7&id=12`, and exists only while names are hidden. */
 const KEY = 'kubeglass.hidden-names';
@@ -34,23 +35,37 @@ function setHidden(isHidden: boolean): void {
   aliases.setState({ numbers: isHidden ? new URLSearchParams() : undefined });
 }
 
-/** A student's namespace or user. It may have been cut short with an ellipsis. */
-const STUDENT_ID = /student-[a-z\d][a-z\d-]*…?/g;
-
-/** While names are hidden, shows `student-ana` as `student-#47` on the whole page, and as `#47` in labels. */
+/**
+ * While names are hidden, shows `student-ana` as `student-#47` on the whole page, and as `#47` in labels. Other uses of
+ * a student's name become bullets.
+ */
 export function followHiddenNames(feed: ServerFeed): void {
-  let stop: (() => void) | undefined;
+  let pageMask: PageMask | undefined;
+  let names: readonly string[] = [];
   const update = (): void => {
     const { numbers } = aliases.getState();
     const aliasOf = (id: string): string => (id.endsWith('…') ? '…' : `#${numberOf(numbers!, id)}`);
-    labelMask.setState({ mask: numbers && ((name) => name.replace(STUDENT_ID, aliasOf)) });
-    stop?.();
-    stop = numbers && maskPage((text) => text.replace(STUDENT_ID, (id) => `student-${aliasOf(id)}`));
+    const replace = (name: string): string => (name.startsWith('student-') ? `student-${aliasOf(name)}` : MASK);
+    const text = numbers && { pattern: namesPattern(names), replace };
+    const mask = text && ((name: string) => name.replace(STUDENT_ID, aliasOf).replace(text.pattern, MASK));
+    labelMask.setState({ mask, text });
+    pageMask?.remove();
+    pageMask = text && new PageMask(text);
+  };
+  const followClass = (): void => {
+    const view = feed.getState().class;
+    // Only the teacher has the switch.
+    if (view?.role !== 'teacher') return void (view && pageMask && setHidden(false));
+    // A removed student's name stays, because it's still in the history.
+    const added = view.students.map(({ name }) => name).filter((name) => !names.includes(name));
+    if (added.length === 0) return;
+    names = [...names, ...added];
+    update();
   };
   aliases.subscribe(update);
-  // Only the teacher has the switch.
-  feed.subscribe(({ class: view }) => view && view.role !== 'teacher' && stop && setHidden(false));
+  feed.subscribe(followClass);
   update();
+  followClass();
 }
 
 export const useAreNamesHidden = (): boolean => useStore(aliases).numbers !== undefined;

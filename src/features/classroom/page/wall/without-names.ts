@@ -1,6 +1,7 @@
-const NAMESPACE = /student-[a-z\d-]*/gi;
+/** A student's namespace or user. It may have been cut short with an ellipsis. */
+export const STUDENT_ID = /student-[a-z\d][a-z\d-]*…?/g;
+export const MASK = '•••';
 const WORD = /[\p{L}\p{M}]{2,}/gu;
-const MASK = '•••';
 
 const plain = (word: string): string => word.normalize('NFKD').replace(/\p{M}/gu, '').toLowerCase();
 
@@ -8,5 +9,23 @@ const plain = (word: string): string => word.normalize('NFKD').replace(/\p{M}/gu
 export function withoutNames(text: string, name: string): string {
   const words = new Set(name.match(WORD)?.map(plain));
   words.add([...words].join(''));
-  return text.replace(NAMESPACE, `student-${MASK}`).replace(WORD, (word) => (words.has(plain(word)) ? MASK : word));
+  return text.replace(STUDENT_ID, `student-${MASK}`).replace(WORD, (word) => (words.has(plain(word)) ? MASK : word));
+}
+
+/**
+ * Matches students' namespaces, their whole names, and the words of those. Such a word can also be an ordinary one,
+ * like "will", so it doesn't match if a sentence goes on after it.
+ */
+export function namesPattern(names: readonly string[]): RegExp {
+  const wordsOf = (name: string): string[] => (name.match(WORD) ?? []).filter((word) => plain(word) !== 'student');
+  const anyOf = (texts: readonly string[]): string =>
+    `(?<![\\p{L}\\p{M}])(?:${
+      [...new Set(texts)]
+        .filter(Boolean)
+        .sort((a, b) => b.length - a.length)
+        .join('|') || '(?!)'
+    })(?!\\p{sc=Latin})`;
+  const whole = anyOf(names.map((name) => wordsOf(name).join('[^\\p{L}\\n]{1,3}')));
+  const word = anyOf(names.map(wordsOf).flatMap((words) => [...words, ...words.map(plain), plain(words.join(''))]));
+  return new RegExp(`${STUDENT_ID.source}|${whole}|(?<=[-/"=])${word}|${word}(?! [^ -])(?! $)`, 'gu');
 }
