@@ -102,7 +102,7 @@ export const visits: readonly Visit[] = [
 
 /** Runs a class server until the page closes, and returns the teacher's link. Rejects if the server exits first. */
 function serveClass(page: Page): Promise<string> {
-  const words = [join(import.meta.dirname, '../bin/kubeglass.mjs'), 'serve', '--class', '--port', '0'];
+  const words = [join(import.meta.dirname, '../bin/kubeglass.mjs'), 'serve', '--class', '--no-save', '--port', '0'];
   const server = spawn(process.execPath, words, { stdio: ['ignore', 'pipe', 'inherit'] });
   page.on('close', () => server.kill());
   return new Promise((resolve, reject) => {

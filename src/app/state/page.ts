@@ -30,7 +30,7 @@ export function currentNamespace(): string {
   return view?.role === 'student' && page!.session.isServed ? view.student.id : 'default';
 }
 
-/** Whether to offer changes to an object or actor. In a class, a student has only their namespace, and a guest nothing. */
+/** Whether to offer changes to an object or actor. In a class, a student has only their namespace. */
 export function mayChange(key: string): boolean {
   if (!page?.playback.getState().isLocked) return true;
   const view = page.options.feed?.getState().class;

@@ -5,9 +5,9 @@ import type {
   Answer,
   ClassMessage,
   CommandResult,
+  Frame,
   HangReport,
   HostMessage,
-  OutputRecord,
   Question,
   SessionFile,
   SimulationCommand,
@@ -17,6 +17,7 @@ import type { RunningSession } from '../../simulation/cluster/running-session.ts
 import type { Pki } from './auth/certificates.ts';
 import type { ServeOptions } from './options.ts';
 import type { ServerHost } from './server-host.ts';
+import type { SharedFrame } from './viewers/frames.ts';
 
 /** Extends `kubeglass serve`. A feature declares one by exporting `plugin` from `server/NAME.plugin.ts`. */
 export type ServerPlugin = (context: PluginContext) => ServerHooks;
@@ -74,12 +75,14 @@ export interface AccessControl {
 
 /** What one page may see and do under an `AccessControl`. */
 export interface Seat {
-  /** Whether the page can send commands although it's read-only. */
-  readonly mayRunCommands: boolean;
+  /** Whether the page gets frames and answers. Such a page can send commands even if it's read-only. */
+  readonly mayWatch: boolean;
   /** Undefined if the page has no limits. `ask` queues the answer to a question, and returns false if too many wait. */
   readonly allowance: { ask(answer: () => Promise<number>): boolean } | undefined;
-  /** The part of the terminal output that this page gets. */
-  ownOutput(records: readonly OutputRecord[]): readonly OutputRecord[];
+  /** The parts of a frame that only this page gets. */
+  ownPart(frame: SharedFrame): Pick<Frame, 'output' | 'own'>;
+  /** Whether going back to this virtual time would drop another user's commands. */
+  erasesWork(run: RunningSession, atUs: number): boolean;
   /** Returns the command to run for a read-only page, or the reason why it's refused. */
   admit(command: SimulationCommand): SimulationCommand | string;
   /** Called when a command that `admit` returned has finished. */

@@ -42,7 +42,14 @@ export interface StudentAction {
   readonly refused?: boolean;
 }
 
-/** What one client may know about the class. A guest hasn't joined, or was removed, and can only watch. */
+/** Someone wants to continue as a student on another device. That device shows `number`, for the teacher to compare. */
+export interface ReturnRequest {
+  /** The student's `id`. */
+  readonly student: string;
+  readonly number: number;
+}
+
+/** What one client may know about the class. A guest hasn't joined, or was removed, and can only join. */
 export type ClassView =
   | { readonly role: 'guest' }
   | { readonly role: 'student'; readonly student: Student; readonly shops?: ShopsView }
@@ -50,13 +57,14 @@ export type ClassView =
       readonly role: 'teacher';
       readonly code: string;
       readonly students: readonly RosterEntry[];
+      readonly returns: readonly ReturnRequest[];
       /** The latest actions, oldest first. */
       readonly actions: readonly StudentAction[];
       readonly shops?: ShopsView;
     };
 
 /** The `reason` in the response to a request to join that failed. */
-export type JoinProblem = 'wrong-code' | 'invalid-name' | 'name-taken' | 'full' | 'too-fast';
+export type JoinProblem = 'wrong-code' | 'invalid-name' | 'name-taken' | 'full' | 'too-fast' | 'waiting' | 'declined';
 
 /** How far a poll is. Without these fields, its first vote is open. */
 interface PollPhase {

@@ -50,11 +50,16 @@ export interface Bookmark {
   readonly actor?: string;
 }
 
+/** A value that a student's classmates don't get, and the path of the field that it belongs in. */
+export type OwnValue = readonly [path: readonly string[], value: unknown];
+
 /** The changes since the last frame that the viewer acknowledged, in time order. A frame never holds the full state. */
 export interface Frame {
   readonly type: 'frame';
   /** In a class: the page is catching up, and these changes don't reach `nowUs` yet. */
   readonly isPartial?: boolean;
+  /** In a class: the student's own values, for which the rest of the frame has placeholders. */
+  readonly own?: readonly OwnValue[];
   readonly seq: number;
   /** Increases with every fork. Frames of an older branch must be ignored. */
   readonly branch: number;
@@ -174,8 +179,8 @@ export type HostMessage =
   | { readonly type: 'exited'; readonly index: number; readonly exitCode: number }
   /** Progress of a long operation. `fraction` is in [0, 1], and `done` marks the end. */
   | { readonly type: 'progress'; readonly what: 'replay' | 'start'; readonly fraction: number; readonly done: boolean }
-  /** The replay that this viewer asked for has ended without a `reset`. */
-  | { readonly type: 'abandoned'; readonly ending: 'canceled' | 'failed' }
+  /** The replay that this viewer asked for has ended without a `reset`. `isRefused`: it would erase a student's work. */
+  | { readonly type: 'abandoned'; readonly ending: 'canceled' | 'failed'; readonly isRefused?: true }
   /** The simulation violated one of its invariants. The host can be restarted from `session`. */
   | { readonly type: 'crashed'; readonly message: string; readonly session: SessionFile }
   /** The simulation hung and was restarted from its log. Follows the `reset`. */

@@ -107,6 +107,8 @@ export interface FollowedRequest {
   readonly id: number;
   /** The sender: `pods/namespace/name`, `nodes/name` for the machine itself, `users` for end users, or `terminal`. */
   readonly by: string;
+  /** Whose terminal it came from, unless that is the administrator's. */
+  readonly user?: string | undefined;
   /** The `namespace/name` of the Service that end users requested. */
   readonly service?: string;
   /** Set if it came from a command that a user ran, or from the browser. */

@@ -7,7 +7,7 @@ type Written<T> = { -readonly [Key in keyof T]: T[Key] };
 type Request = Written<FollowedRequest> & { readonly names: FollowedPacket[] };
 
 /** A packet's sender, as recorded in `FollowedRequest`. */
-export interface Asker extends Pick<FollowedRequest, 'by' | 'service'> {
+export interface Asker extends Pick<FollowedRequest, 'by' | 'service' | 'user'> {
   /**
    * True for a command that a user runs in a container. The main program's frequent requests don't evict its records.
    */
@@ -84,9 +84,10 @@ class PacketLog {
     return request;
   }
 
-  private begin({ by, service, isCommand = false }: Asker): Request {
+  private begin({ by, service, user, isCommand = false }: Asker): Request {
     const id = ++this.newest;
     const request: Request = service === undefined ? { id, by, names: [] } : { id, by, service, names: [] };
+    if (user) request.user = user;
     const own = this.requestsOf(by, service ?? isCommand);
     own.push(request);
     if (own.length > MOST_REQUESTS) own.shift();

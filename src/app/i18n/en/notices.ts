@@ -192,6 +192,7 @@ export const notices = {
     faults: 'Only your teacher can inject faults in the shared cluster.',
     history: 'Only your teacher can undo in the shared cluster.',
   },
+  'student-acted': "You can't go back, because that would erase a student's command. Use a new command instead.",
   'read-only': 'You have view-only access: you can inspect this cluster but not change it.',
   'newer-unsaved':
     'A new version of Kubeglass is available. Download your work before you reload, because this browser can’t save it.',

@@ -187,6 +187,7 @@ export const notices: Translation<typeof english> = {
     faults: '공유 클러스터에는 강사만 장애를 주입할 수 있습니다.',
     history: '공유 클러스터에서는 강사만 실행을 취소할 수 있습니다.',
   },
+  'student-acted': '학생이 실행한 명령이 지워지므로 되돌릴 수 없습니다. 새 명령으로 바꾸세요.',
   'read-only': '보기 전용입니다. 클러스터를 살펴볼 수 있지만 변경할 수는 없습니다.',
   'newer-unsaved':
     'Kubeglass의 새 버전이 있습니다. 이 브라우저에는 작업을 저장할 수 없으니 새로 고치기 전에 내려받으세요.',

@@ -1,5 +1,5 @@
 import { createStore } from 'zustand/vanilla';
-import type { ClassMessage, ClassView, DeckView, HostMessage } from '../../../protocol/index.ts';
+import type { ClassMessage, ClassView, DeckView, Frame, HostMessage } from '../../../protocol/index.ts';
 import type { Connect } from '../session/index.ts';
 
 /** What `kubeglass serve` has told this page besides the cluster. */
@@ -17,6 +17,15 @@ interface ServerFacts {
 export const createServerFeed = (skipsFrames = false) =>
   createStore<ServerFacts>()(() => ({ connection: 0, skipsFrames }));
 export type ServerFeed = ReturnType<typeof createServerFeed>;
+
+type Fields = Record<string, unknown>;
+
+/** Replaces the placeholders for a student's own values. */
+export function putOwnValues(frame: Frame): void {
+  for (const [path, value] of frame.own ?? [])
+    path.slice(0, -1).reduce((holder, name) => holder[name] as Fields, frame as unknown as Fields)[path.at(-1)!] =
+      value;
+}
 
 /** Wraps a connection to the server so that its class and deck messages go to `feed` instead of the session. */
 export const withServerFeed =
@@ -36,6 +45,7 @@ export const withServerFeed =
           return;
         }
         if (message.type === 'reset') feed.setState({ readOnly: message.readOnly === true });
+        if (message.type === 'frame') putOwnValues(message);
         listener.message(message);
       },
     });

@@ -61,6 +61,7 @@ export function notifySessionEvent(notice: SessionNotice, store: Store): void {
       return tell({ tone: 'error', key: 'disconnected', params: {} });
     case 'connected':
     case 'read-only':
+    case 'student-acted':
       return tell({ tone: 'info', key: notice.about, params: {} });
     default:
       void tellBroken(notice, session, tell);

@@ -42,6 +42,8 @@ export type SessionNotice =
   | { readonly about: 'not-saved'; readonly message: string; readonly until: AbortSignal }
   /** Another session failed to start. The current one is still open. */
   | { readonly about: 'not-started'; readonly message: string }
+  /** A class's server refused to go back, because that would erase a student's work. */
+  | { readonly about: 'student-acted' }
   /** The connection status of a served cluster. */
   | { readonly about: 'disconnected' | 'connected' | 'read-only' };
 

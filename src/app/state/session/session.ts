@@ -308,6 +308,7 @@ export class Session {
         if (message.done && !this.attached) this.port?.post({ type: 'proceed' });
         return this.listener?.progress(message);
       case 'abandoned':
+        if (message.isRefused) this.notify({ about: 'student-acted' });
         return this.replies.endReplay(message.ending);
       case 'hung':
         return this.listener?.notice({ ...message, about: 'hung' });

@@ -6,6 +6,7 @@ import { CONTROL_API } from './server-request.ts';
 import { Button, Icon } from '../../../app/ui/index.ts';
 import { pollsOf } from '../logic/polls.ts';
 import type { TeacherView } from './JoinCode.tsx';
+import { Returns } from './Returns.tsx';
 import { returnToClass } from './return-to-class.ts';
 import { ShopsButton, ShopsStatus } from './shops/ShopsButton.tsx';
 import { shopsIn } from './shops/show.ts';
@@ -21,16 +22,15 @@ export function ClassBar({ view }: { readonly view: ClassView }) {
   const hasSlides = useStore(store().playback, (state) => state.ownBookmarks.length > 0);
   // Slides have their own cluster, but a teacher who opens them hasn't left the class.
   if (view.role === 'teacher' && (!isPrivate || hasSlides)) return <TeacherBar view={view} isPrivate={isPrivate} />;
+  if (view.role === 'guest' && !isPrivate) return null;
   return (
     <section className={isPrivate ? 'class-bar class-bar--private' : 'class-bar'} aria-label={t('class')}>
       {isPrivate ? <PrivateCluster /> : view.role === 'student' && <Identity {...view.student} />}
-      {!isPrivate && view.role === 'guest' && <p>{t('bar.guest')}</p>}
       {!isPrivate && <ShopsButton view={view} />}
       {view.role !== 'student' && (
-        <Button look={isPrivate ? 'plain' : 'primary'} onClick={openDialog}>
-          {t(view.role === 'guest' ? 'join.submit' : 'view.title')}
-        </Button>
+        <Button onClick={openDialog}>{t(view.role === 'guest' ? 'join.submit' : 'view.title')}</Button>
       )}
+      {view.role === 'teacher' && <Returns view={view} />}
     </section>
   );
 }
@@ -51,6 +51,7 @@ function TeacherBar({ view, isPrivate }: { readonly view: TeacherView; readonly 
       {isPrivate && <Button onClick={returnToClass}>{t('bar.shared')}</Button>}
       {(view.shops || !isPrivate) && <ShopsButton view={view} look={view.shops ? 'primary' : 'plain'} />}
       <Button onClick={openDialog}>{t('view.title')}</Button>
+      <Returns view={view} />
     </section>
   );
 }

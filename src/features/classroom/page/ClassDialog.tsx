@@ -6,6 +6,7 @@ import { askServer } from './server-request.ts';
 import { Dialog } from '../../../app/ui/Dialog.tsx';
 import { Button } from '../../../app/ui/index.ts';
 import { JoinCode, SmallJoinCode, type TeacherView } from './JoinCode.tsx';
+import { Returns } from './Returns.tsx';
 import { Headline, Roster } from './Roster.tsx';
 import { useDeckView } from './use-server.ts';
 import { Activity } from './wall/Activity.tsx';
@@ -66,6 +67,7 @@ export function ClassDialog({ view, onClose, actions }: ClassDialogProps) {
         </div>
       )}
       <div className="class-view__footer">
+        <Returns view={view} />
         {work === 'private' && (
           <Button onClick={() => (returnToClass(), navigate({ dialog: 'class' }))}>{t('bar.shared')}</Button>
         )}

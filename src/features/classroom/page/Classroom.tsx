@@ -7,7 +7,7 @@ import { ProjectedCode } from './JoinCode.tsx';
 import { JoinDialog } from './JoinDialog.tsx';
 import { ShopsButton } from './shops/ShopsButton.tsx';
 import { StartDialog } from './shops/StartDialog.tsx';
-import { useClassView } from './use-server.ts';
+import { useClassView, usePrivate } from './use-server.ts';
 import './classroom.css';
 
 const close = (): void => navigate({ dialog: null });
@@ -30,6 +30,7 @@ export function Classroom() {
   const view = useClassView();
   const dialog = useStore(pageState, (state) => state.dialog);
   const isRemoved = useRemoved();
+  const isPrivate = usePrivate();
   const role = view?.role;
   useEffect(() => {
     if (role === 'guest') navigate({ dialog: 'class' });
@@ -39,7 +40,9 @@ export function Classroom() {
   return (
     <>
       <ClassBar view={view} />
-      {dialog === 'class' && view.role === 'guest' && <JoinDialog isRemoved={isRemoved} onClose={close} />}
+      {view.role === 'guest' && (dialog === 'class' || !isPrivate) && (
+        <JoinDialog isRemoved={isRemoved} onClose={isPrivate ? close : undefined} />
+      )}
       {dialog === 'class' && view.role === 'teacher' && (
         <ClassDialog view={view} onClose={close} actions={<ShopsButton view={view} />} />
       )}

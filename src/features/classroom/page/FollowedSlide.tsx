@@ -59,8 +59,7 @@ export function FollowedSlide() {
   });
   const choice = votes?.round === round ? votes?.choice : undefined;
   const body = content.blocks.flatMap((block): Block[] => {
-    if (block.kind !== 'question' || !view || !asked || closed) return [block];
-    if (!student) return [block, { kind: 'note', text: t('poll.joinFirst') }];
+    if (block.kind !== 'question' || !student || !asked || closed) return [block];
     const [poll, { choices }] = [pollIdOf(asked), own.question!];
     const vote = <Vote poll={poll} round={round ?? 1} student={student} choices={choices} counted={choice} />;
     return [{ kind: 'figure', id: `${poll} ${round}`, content: vote }];

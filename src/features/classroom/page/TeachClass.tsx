@@ -5,7 +5,7 @@ import { Button, copyText } from '../../../app/ui/index.ts';
 import { ManualLink } from '../../../app/ui/ManualLink.tsx';
 
 /** A line may break only between these parts. */
-const COMMAND = ['npx kubeglass', '--class', '--host 0.0.0.0', '--data my-class'];
+const COMMAND = ['npx kubeglass', '--class', '--host 0.0.0.0'];
 
 /** The Teach panel's section on how to start a live class. */
 export function TeachClass() {

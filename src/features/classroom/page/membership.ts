@@ -16,9 +16,9 @@ export function applyRole({ session, playback, notices }: Store, feed: ServerFee
     // During the activity, an undo, a fault or a change of load would decide a student's result.
     session.isStudent = view.role !== 'teacher' || (!!view.shops && view.shops.phase !== 'interrupted');
     playback.setState({ isLocked: session.isStudent && session.isServed });
-    // The class bar tells a guest how to join.
+    // A guest is connected although no cluster arrives.
     const { notices: shown, dismiss } = notices.getState();
-    for (const { id, key } of shown) if (key === 'read-only') dismiss(id);
+    for (const { id, key } of shown) if (key === 'disconnected' && view.role === 'guest') dismiss(id);
   };
   feed.subscribe((now, before) => now.class !== before.class && apply());
   apply();

@@ -28,7 +28,7 @@ export class Announcer {
     const seat = page.seat instanceof ClassSeat ? page.seat : undefined;
     this.pages.set(page, seat);
     this.sendClass(page);
-    page.send({ type: 'deck', view: deckView(this.store.state, !page.readOnly) });
+    if (seat?.mayWatch !== false) page.send({ type: 'deck', view: deckView(this.store.state, !page.readOnly) });
     if (seat?.allowance) seat.allowance.pages++;
     if (seat?.student === undefined) return;
     // A reload repairs a namespace that was deleted, or that couldn't be created while the API server was down.
@@ -48,7 +48,8 @@ export class Announcer {
     if (slides || position || phase !== this.phase) {
       this.phase = phase;
       const [whole, shown] = [deckView(this.store.state, true), deckView(this.store.state, false)];
-      for (const page of this.pages.keys()) page.send({ type: 'deck', view: page.readOnly ? shown : whole });
+      for (const [page, seat] of this.pages)
+        if (seat?.mayWatch !== false) page.send({ type: 'deck', view: page.readOnly ? shown : whole });
     }
     if (students ?? code ?? actions) this.sendSoon('teacher');
     if (polls && this.store.state.shops) this.sendSoon('teacher', 'student');

@@ -12,7 +12,7 @@ import { classRoutes } from './routes.ts';
 import { ClassSeat } from './seat.ts';
 import { ShopActivity } from './shops/activity.ts';
 import { shopRoutes } from './shops/routes.ts';
-import { ClassStore } from './state.ts';
+import { ClassStore, newKey } from './state.ts';
 
 const STORAGE_PREFIX = 'class.';
 
@@ -44,6 +44,8 @@ const greeting = (token: string, code: string, url: string, outsideUrl: string |
 /** Serves slides and polls, and with `--class` also lets students join. */
 export function serveClass({ serverHost, options, pki }: PluginContext, store: ClassStore): ServerHooks {
   if (store.state.slides.length === 0) adoptSlides(store, options.session.bookmarks);
+  // Someone who replaces a leaked token must not get it back by leaving out --token later.
+  if (options.token !== undefined && options.token !== store.state.token) store.update({ token: newKey() });
   const classroom = options.class ? new Classroom(serverHost, store) : undefined;
   const announcer = new Announcer(store, classroom);
   const polls = new Polls(undefined, store);
@@ -63,6 +65,7 @@ export function serveClass({ serverHost, options, pki }: PluginContext, store: C
   const activity = new ShopActivity(serverHost, classroom, polls);
   classroom.shopsOf = (student) => activity.view(student);
   activity.onChange = () => announcer.sendSoon('teacher', 'student');
+  classroom.returns.onChange = () => announcer.sendSoon('teacher');
   routes.route('/class', classRoutes(classroom, pki).route('/shops', shopRoutes(activity)));
   return {
     ...hooks,

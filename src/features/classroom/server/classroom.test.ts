@@ -12,7 +12,7 @@ serverHost.stop();
 
 let classroom: Classroom;
 const join = (name: string, address = '192.0.2.1', code = classroom.store.state.code) =>
-  classroom.join(code, name, address);
+  classroom.join({ code, name }, address);
 
 beforeEach(() => {
   vi.useFakeTimers();

@@ -3,6 +3,7 @@ import {
   type HangReport,
   type JoinProblem,
   type LessonProgress,
+  type ReturnRequest,
   type SimulationCommand,
 } from '../../../protocol/index.ts';
 import type { ShopsView } from '../../../protocol/host/class-shops.ts';
@@ -16,7 +17,10 @@ import { projectable } from '../../../protocol/commands/projectable.ts';
 import { Budget } from '../../../hosts/node/budget.ts';
 import { CLASS_MANIFEST, roleBindingManifest, studentManifest } from './manifests.ts';
 import { cleanName, idFor, isSameName } from './names.ts';
+import type { JoinRequest } from './requests.ts';
+import { Returns } from './returns.ts';
 import { type ClassStore, newCode, newKey, type StudentRecord } from './state.ts';
+import { userOf } from './student-actions.ts';
 
 export const MAX_STUDENTS = 200;
 const KEPT_ACTIONS = 300;
@@ -31,6 +35,7 @@ export type Member =
 /** The students of `kubeglass serve --class`: who they are, what they did, and their objects in the cluster. */
 export class Classroom {
   readonly store: ClassStore;
+  readonly returns = new Returns();
   /** The activity as a student sees it, or else as the teacher does. */
   shopsOf: (student?: string) => ShopsView | undefined = () => undefined;
   private readonly serverHost: ServerHost;
@@ -60,14 +65,21 @@ export class Classroom {
     return this.students.get(member.id)!;
   }
 
-  /** Adds a student who connects from an IP address. Call `setUp` next. */
-  join(code: string, givenName: string, address: string): StudentRecord | JoinProblem {
+  /**
+   * Adds a student who connects from an IP address. Call `setUp` next. With a `ticket`, a name that is taken becomes a
+   * request to the teacher, and a later call returns that student if the teacher has approved it.
+   */
+  join({ code, name: givenName, ticket }: JoinRequest, address: string): StudentRecord | ReturnRequest | JoinProblem {
     const { students, removed, code: expected } = this.store.state;
+    const request = ticket === undefined ? undefined : this.returns.check(ticket);
+    if (request && request.isApproved === undefined) return request;
+    if (request) return (request.isApproved && this.find(request.student)) || 'declined';
     if (!this.at(address).joins.take()) return 'too-fast';
     if (!equal(code.normalize('NFKC').replace(/[\s-]/g, '').toUpperCase(), expected)) return 'wrong-code';
     const name = cleanName(givenName);
     if (name === undefined) return 'invalid-name';
-    if (students.some((student) => isSameName(student.name, name))) return 'name-taken';
+    const namesake = students.find((student) => isSameName(student.name, name));
+    if (namesake) return ticket === undefined ? 'name-taken' : (this.returns.add(ticket, namesake.id) ?? 'too-fast');
     if (students.length >= MAX_STUDENTS) return 'full';
     const isTaken = (id: string): boolean => !!this.find(id) || removed.includes(id) || this.has(`namespaces/${id}`);
     const student = { id: idFor(name, isTaken), name, key: newKey(), actions: 0 };
@@ -127,7 +139,7 @@ export class Classroom {
     if (isGuess) return;
     const kept = new Set(this.serverHost.run.log.map(({ command }) => command));
     for (const { command } of original?.commands ?? []) {
-      const user = command.type === 'api' ? command.request.user : 'as' in command ? command.as : undefined;
+      const user = userOf(command);
       if (user !== undefined && !kept.has(command)) this.students.get(user)?.suspend();
     }
   }
@@ -184,7 +196,8 @@ export class Classroom {
       const roster = students.map(({ key: _, ...student }) => ({ ...student, connected: isConnected(student.id) }));
       // An earlier version saved its actions with their secret values.
       const shown = actions.map((action) => ({ ...action, text: projectable(action.text) }));
-      return { role: 'teacher', code, students: roster, actions: shown, shops: this.shopsOf() };
+      const returns = this.returns.waiting.filter(({ student }) => this.find(student));
+      return { role: 'teacher', code, students: roster, returns, actions: shown, shops: this.shopsOf() };
     }
     const student = member.role === 'student' ? this.find(member.id) : undefined;
     return student ? { role: 'student', student: { id: student.id, name: student.name }, shops: this.shopsOf(student.id) } : { role: 'guest' };

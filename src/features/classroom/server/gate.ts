@@ -5,10 +5,9 @@ import { TOO_FAST } from './allowance.ts';
 import type { Classroom } from './classroom.ts';
 import { memberOf } from './member.ts';
 
-const FOR_EVERYONE =
-  /^(?:GET \/kubeglass\/v1\/(?:viewer|class|deck|polls\/[\w-]+)|POST \/kubeglass\/v1\/class\/join)(?:\?|$)/;
+const FOR_EVERYONE = /^(?:GET \/kubeglass\/v1\/(?:viewer|class)|POST \/kubeglass\/v1\/class\/join)(?:\?|$)/;
 const FOR_STUDENTS =
-  /^(?:GET \/kubeglass\/v1\/class\/(?:kubeconfig|shops\/history)|(?:PUT|DELETE) \/kubeglass\/v1\/class\/progress)(?:\?|$)/;
+  /^(?:GET \/kubeglass\/v1\/(?:deck|polls\/[\w-]+|class\/(?:kubeconfig|shops\/history))|(?:PUT|DELETE) \/kubeglass\/v1\/class\/progress)(?:\?|$)/;
 
 const forbid = (message: string): Status => failure(403, 'Forbidden', message, {});
 
@@ -29,7 +28,7 @@ export function classRefusal(classroom: Classroom, incoming: IncomingMessage, is
   if (!isApi && !isControl(url) && (method === 'GET' || method === 'HEAD')) return undefined;
   if (!classroom.allowanceOf(member).requests.take()) return failure(429, 'TooManyRequests', TOO_FAST, {});
   const request = `${method} ${url}`;
-  if (FOR_EVERYONE.test(request) || isAnswer(method, url)) return undefined;
-  if (!isApi && !FOR_STUDENTS.test(request)) return forbid('only the teacher can do this in a class');
+  if (FOR_EVERYONE.test(request)) return undefined;
+  if (!isApi && !FOR_STUDENTS.test(request) && !isAnswer(method, url)) return forbid('only the teacher can do this in a class');
   return member.role === 'student' ? undefined : forbid("you aren't in this class; join it in the page first");
 }

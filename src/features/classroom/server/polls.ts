@@ -177,7 +177,6 @@ export function pollRoutes(polls = new Polls(), isClass = false): Hono<Env> {
     const address = c.env.incoming.socket.remoteAddress ?? '';
     const sender = senderOf(c);
     const { choice, round } = await bodyOf(c);
-    if (isClass && sender.role === 'guest') return c.json({ error: 'voter: join the class to answer' }, 403);
     if (isClass && polls.isRevealed(id)) return c.json({ error: 'poll: its results have been revealed' }, 403);
     if (round === 1 && polls.counts(id) && polls.view(id).round === 2)
       return c.json({ error: 'round: that vote is over' }, 403);

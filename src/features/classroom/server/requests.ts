@@ -1,14 +1,21 @@
 import * as z from 'zod/mini';
 import type { DeckPosition, LessonProgress, PollChange } from '../../../protocol/host/class.ts';
-import { type Checked, list, take, text, whole } from '../../../protocol/validation/schema.ts';
+import { type Checked, list, take, type Taken, text, whole } from '../../../protocol/validation/schema.ts';
 import { type OwnBookmark, ownBookmark } from '../../../protocol/teaching/slide-file.ts';
 import { MAX_CHOICES, MAX_NOTES } from '../../../protocol/teaching/slide.ts';
 
 const MAX_SLIDES = 500;
 
+const joinRequest = z.object({
+  code: z.string(),
+  name: z.string(),
+  /** A random secret, with which a student asks to continue on this device. */
+  ticket: z.optional(z.string().check(z.minLength(16), z.maxLength(64))),
+});
+export type JoinRequest = Taken<typeof joinRequest>;
+
 /** The body of `POST /class/join`. The server checks the code and the name. */
-export const parseJoinRequest = (value: unknown): Checked<{ readonly code: string; readonly name: string }> =>
-  take(z.object({ code: z.string(), name: z.string() }), value, 'body');
+export const parseJoinRequest = (value: unknown): Checked<JoinRequest> => take(joinRequest, value, 'body');
 
 const progress = z.object({
   lesson: text(),

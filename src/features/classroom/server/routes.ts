@@ -15,7 +15,9 @@ const SETUP_WAIT_MS = 1_500;
 const problems: Readonly<Record<JoinProblem, readonly [400 | 403 | 409 | 429, string]>> = {
   'wrong-code': [403, "code: this isn't the code of this class; ask your teacher for it"],
   'invalid-name': [400, `name: must have a letter or digit, and at most ${MAX_STUDENT_NAME} characters`],
-  'name-taken': [409, 'name: another student has this name; add your last name or an initial'],
+  'name-taken': [409, 'name: another student has this name; add an initial, or send a ticket if it was you'],
+  waiting: [409, 'show this number to your teacher, and repeat the request'],
+  declined: [403, "your teacher didn't let you in"],
   full: [403, `the class already has ${MAX_STUDENTS} students`],
   'too-fast': [429, 'too many attempts from this address; try again in a few seconds'],
 };
@@ -50,6 +52,11 @@ export function classRoutes(classroom: Classroom, pki: Pki | undefined): Hono<En
   app.get('/kubeconfig', kubeconfig);
   app.on(['PUT', 'DELETE'], '/progress', setProgress);
   app.post('/code', (c) => (classroom.changeCode(), c.json(classroom.viewOf(senderOf(c)))));
+  app.on(['PUT', 'DELETE'], '/returns/:number', (c) =>
+    classroom.returns.decide(Number(c.req.param('number')), c.req.method === 'PUT')
+      ? c.json(classroom.viewOf(senderOf(c)))
+      : c.json({ error: 'number: no request with this number is waiting' }, 404),
+  );
   app.delete('/students/:id', (c) => {
     if (!classroom.find(c.req.param('id'))) return c.json({ error: 'student: there is none with this ID' }, 404);
     classroom.remove(c.req.param('id'));
@@ -64,11 +71,12 @@ async function join(classroom: Classroom, c: Context<Env>): Promise<Response> {
   if (sender.role !== 'guest') return c.json(classroom.viewOf(sender));
   const request = parseJoinRequest(await bodyOf(c));
   if (!request.ok) return c.json({ error: problemText(request.refusal) }, 400);
-  const student = classroom.join(request.value.code, request.value.name, sender.address);
-  if (typeof student === 'string') {
-    const [status, error] = problems[student];
+  const student = classroom.join(request.value, sender.address);
+  if (typeof student === 'string' || 'number' in student) {
+    const [reason, number] = typeof student === 'string' ? [student] : (['waiting', student.number] as const);
+    const [status, error] = problems[reason];
     if (status === 429) c.header('retry-after', '1');
-    return c.json({ error, reason: student }, status);
+    return c.json({ error, reason, number }, status);
   }
   c.header('set-cookie', studentCookie(c.env.incoming, student.key));
   await Promise.race([classroom.setUp(student.id), delay(SETUP_WAIT_MS, undefined, { ref: false })]);

@@ -2,7 +2,7 @@ import {
   type Answer,
   type CommandResult,
   excessOf,
-  type OutputRecord,
+  type Frame,
   type Question,
   type SimulationCommand,
 } from '../../../protocol/index.ts';
@@ -10,8 +10,10 @@ import { answerQuestion } from '../../../simulation/cluster/answers.ts';
 import { STUDENT_PREFIX } from '../../../simulation/cluster/api.ts';
 import type { RunningSession } from '../../../simulation/cluster/running-session.ts';
 import type { Seat } from '../../../hosts/node/plugin.ts';
-import { hasSecrets } from '../../../hosts/node/auth/secret-access.ts';
+import type { SharedFrame } from '../../../hosts/node/viewers/frames.ts';
 import { redactedAnswer } from '../../../hosts/node/viewers/redact.ts';
+import { answerForStudent } from '../../../hosts/node/viewers/student-values.ts';
+import { studentActedAfter } from './student-actions.ts';
 import { type Allowance, MAX_STUDENT_BYTES, TOO_FAST } from './allowance.ts';
 import type { Classroom, Member } from './classroom.ts';
 
@@ -37,19 +39,27 @@ export class ClassSeat implements Seat {
     return this.member.role === 'student' ? this.classroom.find(this.member.id)?.id : undefined;
   }
 
-  get mayRunCommands(): boolean {
-    return this.student !== undefined;
+  get mayWatch(): boolean {
+    return this.member.role === 'teacher' || this.student !== undefined;
   }
 
-  /** The output of this person's own terminals, under the IDs that their page uses. */
-  ownOutput(records: readonly OutputRecord[]): readonly OutputRecord[] {
+  /** A student's own values, and the output of this person's terminals, under the IDs that their page uses. */
+  ownPart({ output, own }: SharedFrame): Pick<Frame, 'output' | 'own'> {
     const { member } = this;
-    if (member.role === 'guest') return [];
-    if (member.role === 'teacher') return records.filter(({ terminal }) => !terminal.startsWith(STUDENT_PREFIX));
+    if (member.role !== 'student')
+      return { output: output.filter(({ terminal }) => !terminal.startsWith(STUDENT_PREFIX)) };
     const prefix = `${member.id}/`;
-    return records
-      .filter(({ terminal }) => terminal.startsWith(prefix))
-      .map((record) => ({ ...record, terminal: record.terminal.slice(prefix.length) }));
+    const values = own.get(member.id);
+    return {
+      output: output
+        .filter(({ terminal }) => terminal.startsWith(prefix))
+        .map((record) => ({ ...record, terminal: record.terminal.slice(prefix.length) })),
+      ...(values && { own: values }),
+    };
+  }
+
+  erasesWork({ log }: RunningSession, atUs: number): boolean {
+    return studentActedAfter(log, atUs);
   }
 
   /** Returns the command to run as the student, and records it. Returns a string if it's refused. */
@@ -87,21 +97,22 @@ case 'behavior':
     this.running.get(command)?.(stderr);
   }
 
-  /** Answers a student or a guest. They never get the log, which has everyone's terminal input. */
+  /** Answers a student. They never get the log, which has everyone's terminal input. */
   answer(run: RunningSession, question: Question): Answer {
-    const { student } = this;
+    const { member } = this;
+    if (member.role !== 'student') throw new Error('only students get this answer');
     switch (question.about) {
       case 'completions':
-        if (!student || !this.opens(question.terminal)) return { about: 'completions', start: 0, completions: [] };
-        return answerQuestion(run, question, student);
+        if (!this.opens(question.terminal)) return { about: 'completions', start: 0, completions: [] };
+        return answerQuestion(run, question, member.id);
       case 'files':
       case 'live':
-        return student ? answerQuestion(run, question, student) : redactedAnswer(run, question);
+        return answerQuestion(run, question, member.id);
       case 'session':
       case 'secrets':
         return redactedAnswer(run, question);
       default:
-        return (hasSecrets(run) ? redactedAnswer : answerQuestion)(run, question);
+        return answerForStudent(run, question, member.id);
     }
   }
 

@@ -10,7 +10,7 @@ import { ClassDialog } from '../page/ClassDialog.tsx';
 import type { TeacherView } from '../page/JoinCode.tsx';
 import { followHiddenNames, HideNames } from '../page/wall/names.tsx';
 import { Wall } from '../page/wall/Wall.tsx';
-import { withoutNames } from '../page/wall/without-names.ts';
+import { namesPattern, withoutNames } from '../page/wall/without-names.ts';
 import { readWork } from '../page/wall/work.ts';
 
 const WEB = 'create deployment web --image=nginx --replicas=2';
@@ -32,6 +32,7 @@ async function startClass(lines: Record<string, string[]>) {
   const view: TeacherView = {
     role: 'teacher',
     code: 'PM3937',
+    returns: [],
     students: Object.entries(lines).map(([name, own]) => ({
       id: idOf(name),
       name,
@@ -165,6 +166,17 @@ test.each([
   ['José Li', 'run jose-web joseli2 --list', 'run •••-web •••2 --list'],
   ['김민준', 'echo 김민준; curl web.student-ada-2.svc', 'echo •••; curl web.student-•••.svc'],
 ])("%s's commands are masked", (name, text, masked) => expect(withoutNames(text, name)).toBe(masked));
+
+test.each([
+  ['pod/jose-web and li-2, by José Li', 'pod/•-web and •-2, by •'],
+  ['kubectl logs will -n student-will-o-neil', 'kubectl logs • -n •'],
+  ["Will O'Neil will list the willow's pods", "• will list the willow's pods"],
+  ['deployment.apps/will created', 'deployment.apps/• created'],
+  ['김민준님의 파드', '•님의 파드'],
+  ['Student 7 has 1 pod', 'Student 7 has 1 pod'],
+])('names are found in %s', (text, masked) =>
+  expect(text.replace(namesPattern(['José Li', "Will O'Neil", '김민준', 'Student 1', '1']), '•')).toBe(masked),
+);
 
 test('a tile names the Service that a pod waits for, and not the waiting pod', async () => {
   const patch = `{"spec":{"template":{"spec":{"initContainers":[{"name":"wait","image":"busybox","command":["sh","-c","until nc -z web 80; do sleep 2; done"]}]}}}}`;

@@ -49,8 +49,8 @@ test('terminals, files and Secrets are private', async () => {
   expect(await ana.ask({ about: 'files' })).toContain('made-up-pass');
   const manifest = 'apiVersion: v1\nkind: Secret\nmetadata: {name: mine, namespace: student-ana}\ndata: {note.txt: ""}';
   expect(await ana.ask({ about: 'live', manifest })).toContain(btoa('made-up-pass'));
-  const compact = [liveCompact, await ben.newPage().watch(), await served.guest().watch()];
-  for (const other of [ben, await served.guest().connect(), ...compact]) {
+  const compact = [liveCompact, await ben.newPage().watch()];
+  for (const other of [ben, ...compact]) {
     for (const about of ['files', 'session'] as const) await other.ask({ about });
     await other.ask({ about: 'live', manifest });
     await other.type('cat note.txt; kubectl get secret mine -n student-ana -o yaml');

@@ -97,7 +97,7 @@ test('poll results are hidden until revealed, and a student has one vote', async
   for (const voter of ['a', 'b']) await ana.request('PUT', `polls/q/answers/${voter}`, { choice: 1 });
   expect((await served.guest().request('PUT', 'polls/q/answers/c', { choice: 0 })).status).toBe(403);
   expect((await ana.request('GET', 'polls/q')).body).toEqual({ answers: 1, choice: 1 });
-  expect((await served.guest().request('GET', 'polls/q')).body).toEqual({ answers: 1 });
+  expect((await served.guest().request('GET', 'polls/q')).status).toBe(403);
   expect((await teacher.request('GET', 'polls/q')).body.counts).toEqual([0, 1]);
   await teacher.request('PUT', 'polls/q', { choices: 2, revealed: true });
   expect((await ana.request('PUT', 'polls/q/answers/a', { choice: 0 })).status).toBe(403);
@@ -169,8 +169,10 @@ test('without --class, the server keeps the slides and has no class', async () =
 
 test('students are set up again after an undo and in a new cluster', async () => {
   const hasQuota = () => eventually(async () => expect(await ana.type('kubectl get quota')).toContain('pods: 0/10'));
-  teacher.send({ type: 'branch', atUs: teacher.all('reset')[0]!.atUs - 1 });
+  await teacher.request('POST', 'start', { nodes: 2 });
   await eventually(() => expect(ana.all('reset')).toHaveLength(2));
+  teacher.send({ type: 'branch', atUs: teacher.all('reset')[1]!.atUs - 1 });
+  await eventually(() => expect(ana.all('reset')).toHaveLength(3));
   await hasQuota();
   await teacher.request('POST', 'start', { nodes: 1 });
   await hasQuota();

@@ -2,6 +2,7 @@ import { once } from 'node:events';
 import { inflateRawSync } from 'node:zlib';
 import { expect, vi } from 'vitest';
 import { WebSocket } from 'ws';
+import { putOwnValues } from '../../../app/state/activities/server-feed.ts';
 import { serveClass } from '../server/classroom.plugin.ts';
 import { ClassStore } from '../server/state.ts';
 import { parseServeOptions } from '../../../hosts/node/options.ts';
@@ -73,6 +74,7 @@ export class Person {
       this.compressed += Number(isBinary);
       this.text += text;
       const message = JSON.parse(text) as Message;
+      if (message.type === 'frame') putOwnValues(message);
       this.messages.push(message);
       if (message.type === 'frame') this.send({ type: 'ack', seq: message.seq });
       if ('id' in message) this.replies.get(message.id)?.(message);

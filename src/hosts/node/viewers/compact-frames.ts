@@ -10,7 +10,7 @@ const MAX_WAIT_MS = 200;
 export const MIN_DEFLATED_BYTES = 1_000;
 
 /**
- * The frames for students and guests, who share a classroom's Wi-Fi. They have only the recent history, and are
+ * The frames for students, who share a classroom's Wi-Fi. They have only the recent history, and are
  * compressed once for all pages. The pages advance in steps, so that they stay at the same position and share the bytes.
  * A quiet cluster takes a step on every turn, and a busy one fewer, because larger frames compress better.
  */
@@ -46,8 +46,8 @@ export class CompactFrames extends Frames {
     return withRecentHistory(this.serverHost.chronicle.read(place, Infinity), isNew);
   }
 
-  protected override write(place: ChroniclePlace | undefined, redacted: boolean): SharedFrame {
-    const plain = super.write(place, redacted);
+  protected override write(place: ChroniclePlace | undefined, readOnly: boolean): SharedFrame {
+    const plain = super.write(place, readOnly);
     const isSmall = plain.rest.length < MIN_DEFLATED_BYTES;
     const frame = isSmall ? plain : { ...plain, rest: deflateRawSync(plain.rest), isDeflated: true };
     if (place === undefined) this.openings.add(frame);

@@ -1,8 +1,9 @@
-import { type Frame, type OutputRecord, plainColumns } from '../../../protocol/index.ts';
+import { type Frame, type OutputRecord, type OwnValue, plainColumns } from '../../../protocol/index.ts';
 import { hasSecrets } from '../auth/secret-access.ts';
 import type { ServerHost } from '../server-host.ts';
 import type { ChroniclePlace, Passage } from './chronicle.ts';
 import { redactObservation, withProjectableCommands } from './redact.ts';
+import { splitStudentValues } from './student-values.ts';
 
 /** A serialized frame without its sequence number, which differs for each viewer. */
 export interface SharedFrame {
@@ -14,6 +15,8 @@ export interface SharedFrame {
   readonly earliestUs: number;
   /** In a class, the terminal output, which `rest` leaves out because each page gets only its own. */
   readonly output: readonly OutputRecord[];
+  /** In a class, the values that `rest` leaves out for everyone but the teacher, by their owner. */
+  readonly own: ReadonlyMap<string, readonly OwnValue[]>;
   readonly nowUs: number;
   /** The clock state and time as one string, for comparison. */
   readonly clock: string;
@@ -63,14 +66,13 @@ export class Frames {
 
   /**
    * The next frame for a viewer that has read up to `place` (undefined if it's new) and last saw the clock at
-   * `sinceUs`. A `readOnly` viewer gets no Secrets.
+   * `sinceUs`. A `readOnly` viewer gets no Secrets, and in a class no student's values.
    */
   after(place: ChroniclePlace | undefined, sinceUs: number, readOnly = false): SharedFrame {
-    const redacted = readOnly && hasSecrets(this.serverHost.run);
-    const key = [redacted, ...Object.values(place ?? {})].join();
+    const key = [readOnly, ...Object.values(place ?? {})].join();
     const known = this.written.get(key);
     if (known !== undefined && known.frame.nowUs >= sinceUs) return known.frame;
-    const frame = this.write(place, redacted);
+    const frame = this.write(place, readOnly);
     this.written.set(key, { frame, atMs: performance.now() });
     return frame;
   }
@@ -80,27 +82,29 @@ export class Frames {
     return this.serverHost.chronicle.read(place);
   }
 
-  protected write(place: ChroniclePlace | undefined, redacted: boolean): SharedFrame {
+  protected write(place: ChroniclePlace | undefined, readOnly: boolean): SharedFrame {
     const { branch, chronicle, clockState: clock, run } = this.serverHost;
     const { cluster, observer } = run;
     const next = { ...(place ?? chronicle.beginning()) };
     const { more, ...passage } = this.read(next);
     // A new viewer of a large cluster gets its full state.
     const fleet = place === undefined ? observer.wholeFleet() : passage.fleet;
-    const visible = redacted ? redactObservation(passage) : passage;
-    const frame: Omit<Frame, 'type' | 'seq'> = {
+    const visible = readOnly && hasSecrets(run) ? redactObservation(passage) : passage;
+    const shown = this.isClass ? { ...withProjectableCommands(visible), output: undefined } : visible;
+    const { shared, own } =
+      this.isClass && readOnly ? splitStudentValues(shown, run) : { shared: shown, own: new Map() };
+    const frame: Omit<Frame, 'type' | 'seq' | 'output'> = {
       branch,
       nowUs: cluster.nowUs,
       revision: cluster.store?.revision ?? 0,
       clock,
-      ...(this.isClass ? withProjectableCommands(visible) : visible),
+      ...shared,
       ...(fleet ? { fleet } : {}),
       ...(this.isClass && more && { isPartial: true }),
       upcoming: observer.waits.upcoming(cluster.nowUs),
     };
-    const shared = this.isClass ? { ...frame, output: undefined } : frame;
-    const rest = Buffer.from(JSON.stringify(shared, fleet && plainColumns).slice(1));
+    const rest = Buffer.from(JSON.stringify(frame, fleet && plainColumns).slice(1));
     const output = this.isClass ? passage.output : [];
-    return { rest, output, earliestUs: passage.sinceUs ?? 0, nowUs: cluster.nowUs, clock: this.clock, next };
+    return { rest, output, own, earliestUs: passage.sinceUs ?? 0, nowUs: cluster.nowUs, clock: this.clock, next };
   }
 }

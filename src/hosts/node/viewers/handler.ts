@@ -1,6 +1,6 @@
 import type { IncomingMessage } from 'node:http';
 import type { Duplex } from 'node:stream';
-import { deflateRawSync } from 'node:zlib';
+import { constants, deflateRawSync } from 'node:zlib';
 import { type WebSocket, WebSocketServer } from 'ws';
 import { parseViewerMessage } from '../../../protocol/index.ts';
 import { Budget } from '../budget.ts';
@@ -109,10 +109,16 @@ const wireOf = (client: WebSocket, isCompact: boolean): ViewerWire => ({
   },
   close: (reason) => client.close(1008, reason),
   // Send two fragments, so that the shared bytes aren't copied for each page.
-  sendFrame: (seq, rest, output, isDeflated = false) => {
+  sendFrame: (seq, rest, personal, isDeflated = false) => {
     if (client.readyState !== client.OPEN) return;
-    const head = `{"type":"frame","seq":${seq},${output ? `"output":${JSON.stringify(output)},` : ''}`;
-    client.send(isDeflated ? `${head}\n` : head, { fin: false, binary: isDeflated });
+    const head = `{"type":"frame","seq":${seq},`;
+    const fields = personal ? `${JSON.stringify(personal).slice(1, -1)},` : '';
+    // After a sync flush, another DEFLATE stream can continue this one.
+    const start =
+      isDeflated && fields.length >= MIN_DEFLATED_BYTES
+        ? Buffer.concat([Buffer.from(`${head}\n`), deflateRawSync(fields, { finishFlush: constants.Z_SYNC_FLUSH })])
+        : `${head}${fields}${isDeflated ? '\n' : ''}`;
+    client.send(start, { fin: false, binary: isDeflated });
     client.send(rest, { binary: isDeflated });
   },
   get waitingBytes() {

@@ -19,13 +19,13 @@ import { traceBetween } from '../../../simulation/cluster/trace/spans.ts';
 import { withoutTerminationMessages } from '../auth/secret-access.ts';
 
 /** The placeholder that `kubectl config view` uses. It is valid base64, so the object stays a valid Secret. */
-const REDACTED = 'REDACTED';
+export const REDACTED = 'REDACTED';
 const HIDDEN_COMMAND = "Hidden: this session contains Secrets, and you don't have the server's token.\n";
 /** The program and its verb, such as `kubectl create`. */
 const COMMAND_NAME = /^[a-z-]+(?: [a-z][a-z/-]*(?= |$))?/;
 const DNS_QUERY = /^(\w+ :53) .*/s;
 /** Reasons whose parameters quote a program's arguments or a rejected value. */
-const QUOTES_INPUT = /^(?:dns|internet|program|container)\.|^kube-apiserver\.rejected$/;
+export const QUOTES_INPUT = /^(?:dns|internet|program|container)\.|^kube-apiserver\.rejected$/;
 
 /** Removes Secret values, and the free text that could hold them, from a frame's contents. */
 export function redactObservation(observation: Observation): Observation {
@@ -114,7 +114,7 @@ export function redactSpan<Span extends SpanRecord>(span: Span): Span {
   return method === span.method ? span : { ...span, method };
 }
 
-function commandName(line: string): string {
+export function commandName(line: string): string {
   const name = COMMAND_NAME.exec(line)?.[0] ?? '';
   return name === line ? line : `${name} …`;
 }

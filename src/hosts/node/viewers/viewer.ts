@@ -1,4 +1,4 @@
-import type { ClassMessage, HostMessage, DetailKeys, OutputRecord } from '../../../protocol/index.ts';
+import type { ClassMessage, HostMessage, DetailKeys, Frame } from '../../../protocol/index.ts';
 import type { ConnectedPage, Seat } from '../plugin.ts';
 import type { ServerHost } from '../server-host.ts';
 import type { ChroniclePlace } from './chronicle.ts';
@@ -8,8 +8,8 @@ import type { Frames } from './frames.ts';
 export interface ViewerWire {
   send(message: HostMessage | ClassMessage): void;
   close(reason: string): void;
-  /** Sends a frame, given its sequence number and the bytes that follow it. `output` is added if they have none. */
-  sendFrame(seq: number, rest: Buffer, output?: readonly OutputRecord[], isDeflated?: boolean): void;
+  /** Sends a frame, given its sequence number and the bytes that follow it. `personal` has this page's own fields. */
+  sendFrame(seq: number, rest: Buffer, personal?: Pick<Frame, 'output' | 'own'>, isDeflated?: boolean): void;
   /** Bytes that are queued but not yet transmitted. */
   readonly waitingBytes: number;
 }
@@ -51,7 +51,12 @@ export class Viewer implements ConnectedPage {
     this.frames = frames;
     this.wire = wire;
     this.readOnly = readOnly;
-    this.tellReset(false);
+    if (this.mayWatch) this.tellReset(false);
+  }
+
+  /** False for a guest in a class, who gets nothing of the cluster. */
+  get mayWatch(): boolean {
+    return this.seat?.mayWatch ?? true;
   }
 
   send(message: HostMessage | ClassMessage): void {
@@ -85,15 +90,16 @@ export class Viewer implements ConnectedPage {
     if (this.step === frames.step) return;
     if (place !== undefined && chronicle.isBehind(place)) return this.reset(undefined);
     if (place !== undefined && frames.clock === this.clock && chronicle.isAtEnd(place)) return;
-    const { rest, isDeflated, output, clock, earliestUs, nowUs, next } = frames.after(place, this.nowUs, this.readOnly);
+    const frame = frames.after(place, this.nowUs, this.readOnly);
+    const { rest, isDeflated, clock, earliestUs, nowUs, next } = frame;
     Object.assign(this, { clock, nowUs, place: next, step: frames.step });
     this.earliestUs = Math.max(this.earliestUs, earliestUs);
-    this.wire.sendFrame(++this.seq, rest, this.seat?.ownOutput(output), isDeflated);
+    this.wire.sendFrame(++this.seq, rest, this.seat?.ownPart(frame), isDeflated);
   }
 
   private tellReset(keepsPast: boolean): void {
     const { serverHost } = this;
-    const readOnly = this.readOnly && !this.seat?.mayRunCommands;
+    const readOnly = this.readOnly && !this.seat;
     const { astrayUs, divergence: full } = serverHost.run;
     // A command's text can contain a Secret, or another student's work.
     const divergence = full && this.readOnly ? { ...full, changedExit: undefined } : full;

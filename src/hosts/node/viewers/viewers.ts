@@ -67,7 +67,7 @@ export class Viewers {
   add(wire: ViewerWire, readOnly = false, seat?: Seat, isCompact = false): Viewer {
     const viewer = new Viewer(this.serverHost, isCompact ? this.compactFrames : this.frames, wire, readOnly, seat);
     viewer.wantsFrames = !isCompact;
-    this.viewers.add(viewer);
+    if (viewer.mayWatch) this.viewers.add(viewer);
     for (const one of this.hooks) one.onConnect?.(viewer);
     return viewer;
   }
@@ -80,6 +80,7 @@ export class Viewers {
 
   /** Handles one message of a page. */
   receive(viewer: Viewer, message: ViewerMessage): void {
+    if (!viewer.mayWatch && message.type !== 'command') return;
     switch (message.type) {
       case 'ack':
         return viewer.ack(message.seq);
@@ -102,6 +103,8 @@ export class Viewers {
   /** Any viewer can cancel the replay, or start another in its place. */
   private async fork(viewer: Viewer, { atUs, future, resend }: ViewerMessage & { type: 'branch' }): Promise<void> {
     const { run } = this.serverHost;
+    if (!viewer.readOnly && viewer.seat?.erasesWork(run, atUs))
+      return viewer.send({ type: 'abandoned', ending: 'canceled', isRefused: true });
     if (!viewer.readOnly) await this.serverHost.fork(atUs, future, resend);
     if (run === this.serverHost.run)
       viewer.send({ type: 'abandoned', ending: viewer.readOnly ? 'failed' : 'canceled' });

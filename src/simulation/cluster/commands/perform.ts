@@ -48,8 +48,15 @@ export function perform(
     const act = planOf(cluster, command, onResult);
     const kind = command.type === 'fault' ? 'fault' : 'command';
     const withImport = command.type === 'traffic' && command.withImport;
-    const params: Record<string, boolean> | undefined =
-      'isSetup' in command ? { isSetup: true, byServer: true } : withImport ? { withImport } : undefined;
+    const student = 'as' in command && command.as;
+    const params: Record<string, string | boolean> | undefined =
+      'isSetup' in command
+        ? { isSetup: true, byServer: true }
+        : withImport
+          ? { withImport }
+          : student
+            ? { student }
+            : undefined;
     engine.span = engine.trace.mark(
       0,
       kind,

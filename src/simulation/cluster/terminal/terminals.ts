@@ -374,7 +374,12 @@ export class Terminals {
     const { engine } = this.callers.kubectl;
     const typed = by.history.length;
     if (this.marked?.line !== line || this.marked.typed !== typed || this.marked.by !== by) {
-      const params = by === this.terminals.get(SETUP_TERMINAL) ? { isSetup: true } : undefined;
+      const { student } = this;
+      const params: Record<string, string | boolean> | undefined = student
+        ? { student }
+        : by === this.terminals.get(SETUP_TERMINAL)
+          ? { isSetup: true }
+          : undefined;
       const { id } = engine.trace.mark(0, 'command', 'users/you', line, '', engine.nowUs, params);
       this.marked = { line, typed, by, span: id };
     }

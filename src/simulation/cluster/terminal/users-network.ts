@@ -39,7 +39,7 @@ export function usersNetwork(cluster: ClusterControl, student?: string) {
     const packet = { ...to, protocol, path, ...(secure ? { secure } : {}), ...headers, trail: { hops: [] } };
     const gate = isServiceIp(to.ip) ? visits.gates.find((machine) => runningKernel(machine)) : undefined;
     const sending = gate ? tunnel(kernel, gate, packet, timeoutUs) : kernel.routing.send('', packet, '', timeoutUs);
-    return (yield* followed(kubectl.engine, { by: 'terminal' }, packet, sending)) as Reply;
+    return (yield* followed(kubectl.engine, { by: 'terminal', user: student }, packet, sending)) as Reply;
   };
   return {
     actor: kubectl,

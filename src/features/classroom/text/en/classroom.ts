@@ -8,7 +8,6 @@ export const classroom = {
   slide: "Teacher's slide",
   build: 'These go in your namespace. Only your teacher can add nodes, gateways and traffic.',
   bar: {
-    guest: "You're watching. Join to get your own namespace.",
     code: 'Join code {{code}}',
     terminal: 'Terminal',
     kubeconfig: 'Download kubeconfig',
@@ -23,21 +22,30 @@ export const classroom = {
   },
   join: {
     title: 'Join the class',
-    text: 'You get your own namespace. Its name may include yours, and anyone who opens this page can see it. Your teacher can see and project your name, the commands that you run there and your lesson progress.',
+    text: 'You get your own namespace. Classmates can see its pods and its name, which may include yours. Your teacher can see and project your name, the commands that you run there and your lesson progress.',
     removed: "You're no longer in this class. Ask your teacher for the join code to join again.",
     name: 'Your name',
     submit: 'Join',
     joining: 'Joining…',
-    watch: 'Just watch',
+    later: 'Not now',
     problems: {
       'wrong-code': "That code doesn't match. Check the code on your teacher's screen.",
       'invalid-name': 'Enter a name with at least one letter or digit, and at most {{max}} characters.',
       'name-taken':
-        'Someone has already joined with this name. Add an initial, or ask your teacher to remove the earlier entry.',
+        'Someone has already joined with this name. If that was you, select That was me. Otherwise, add an initial.',
+      declined: "Your teacher didn't let this device in. Talk to them, or join with another name.",
       full: 'This class is full. Ask your teacher to remove unused entries.',
       'too-fast': 'There were too many attempts. Wait a moment and try again.',
       unreachable: "The server didn't respond. Check that you're on the classroom network and try again.",
     },
+  },
+  returns: {
+    ask: 'That was me',
+    title: 'Waiting for your teacher',
+    show: 'To continue as {{name}} on this device, show this number to your teacher.',
+    request: '{{name}} wants to continue on another device. Check that it shows the number {{number}}.',
+    approve: 'Let them in',
+    decline: 'Decline',
   },
   faults: {
     text: 'Only your teacher can inject faults in the shared cluster. To try them, start a cluster in your own browser.',
@@ -65,7 +73,6 @@ export const classroom = {
     closedWith: '**The vote is closed.** You chose {{letter}}.',
     second: '**Second vote.** Choose again, even if your answer is the same.',
     failed: "Your answer wasn't counted. Choose it again.",
-    joinFirst: 'Join the class to answer.',
   },
   view: {
     title: 'Class view',
@@ -83,8 +90,8 @@ export const classroom = {
     hide: 'Hide names',
     show: 'Show names',
     alias: 'Student {{number}}',
-    hint: "Replaces students' names and namespaces with numbers. The terminal, YAML, homework and exports still show them, and so does anything that a student named after themselves.",
-    hidden: 'Names are hidden, but not in the terminal, YAML or homework.',
+    hint: "Hides students' names and namespaces on this page. Files that you download still have them.",
+    hidden: 'Names are hidden.',
   },
   roster: {
     label: 'Students',
