@@ -62,7 +62,13 @@ export function JoinDialog({ isRemoved, onClose }: JoinDialogProps) {
     setReturning({ code, name, ticket: crypto.getRandomValues(new Uint32Array(4)).join('-') });
   if (returning) return <Waiting request={returning} onEnd={(found) => (setReturning(undefined), setProblem(found))} />;
   return (
-    <Dialog open onClose={() => onClose?.()} title={t('join.title')} text={t(isRemoved ? 'join.removed' : 'join.text')}>
+    <Dialog
+      open
+      className={onClose ? '' : 'class-only'}
+      onClose={() => onClose?.()}
+      title={t('join.title')}
+      text={t(isRemoved ? 'join.removed' : 'join.text')}
+    >
       <form className="class-join" onSubmit={(event) => void submit(event)}>
         <Field
           ref={codeField}
@@ -123,7 +129,13 @@ function Waiting({ request, onEnd }: WaitingProps) {
     return () => void (isWanted = false);
   }, [request]);
   return (
-    <Dialog open onClose={() => undefined} title={t('returns.title')} text={t('returns.show', { name: request.name })}>
+    <Dialog
+      open
+      className="class-only"
+      onClose={() => undefined}
+      title={t('returns.title')}
+      text={t('returns.show', { name: request.name })}
+    >
       <div className="class-join join-code">
         <p role="status" className={status?.number ? 'join-code__code' : 'class__problem'}>
           {status && (status.number ?? t('join.problems.unreachable'))}

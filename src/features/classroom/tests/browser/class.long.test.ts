@@ -208,6 +208,49 @@ test("a student sees the slide's own cluster, can switch to the shared one, and 
   expect(errors).toEqual([]);
 }, 240_000);
 
+test('a student returns on another device, and the teacher neither erases nor shows their work', async () => {
+  const headers = { authorization: `Bearer ${TOKEN}`, 'content-type': 'application/json' };
+  await fetch(`${server.url}/kubeglass/v1/deck`, { method: 'PUT', headers, body: '{"slides":[]}' });
+  const teacher = await visit(`?token=${TOKEN}`, 1280);
+  const query = `?join=${String((await read('class'))['code'])}`;
+  const [phone, laptop] = [await visit(query, 390), await visit(query, 390)];
+  await phone.getByRole('dialog').waitFor();
+  await phone.keyboard.press('Escape');
+  await join(phone, 'Zelda Quist');
+  await run(phone, 'kubectl run zelda-web --image=nginx --env=MODE=mine', 'pod/zelda-web created');
+
+  await join(laptop, 'zelda quist');
+  await button(laptop, 'That was me').click();
+  const number = await laptop.getByRole('status').filter({ hasText: /^\d+$/ }).innerText();
+  await barOf(teacher).getByText(`Check that it shows the number ${number}.`).waitFor();
+  expect([...(await findings(laptop)), ...(await findings(teacher))]).toEqual([]);
+  await button(teacher, 'Let them in').click();
+  await run(laptop, 'kubectl exec zelda-web -- printenv MODE', 'mine');
+
+  await button(teacher, 'Undo').click();
+  await teacher.getByText("that would erase a student's command").waitFor();
+
+  await button(teacher, 'Class view').click();
+  await button(teacher, 'Hide names').click();
+  await teacher.keyboard.press('Escape');
+  await teacher.locator('#stage').focus();
+  await teacher.keyboard.press('`');
+  await teacher.getByRole('textbox', { name: 'Terminal' }).focus();
+  await teacher.keyboard.type('kubectl get pods -A; kubectl describe pod -n student-zelda-quist\n');
+  await teacher.locator('.xterm-rows').getByText('Started').first().waitFor();
+  await teacher.locator('button.pod').first().click();
+  await teacher.getByRole('tab', { name: 'YAML' }).last().click();
+  await teacher
+    .locator('.cm-content')
+    .getByText(/^student-#\d+$/)
+    .first()
+    .waitFor();
+  expect(await teacher.locator('body').innerText()).not.toMatch(/zelda|quist/i);
+  await button(teacher, 'Show names').click();
+  for (const part of ['.cm-content', '.xterm-rows']) expect(await teacher.locator(part).innerText()).toContain('zelda');
+  expect(errors).toEqual([]);
+}, 300_000);
+
 test('a student on a phone loses a round, learns why, and wins the next try', { timeout: 300_000 }, async () => {
   const teacher = await visit(`?token=${TOKEN}`, 1024);
   await button(teacher, 'Keep your shop alive').click();
