@@ -45,7 +45,7 @@ const rules: Readonly<Record<string, Rule>> = {
     // An earlier draft or another version has a new key, and a restore merges.
     onlyIn: [
       'app/shell/sessions/backup-file.ts',
-      'app/shell/sessions/other-versions.ts',
+      'app/state/storage/other-versions.ts',
       'app/state/storage/draft.ts',
       'app/state/storage/stored-work.ts',
     ],

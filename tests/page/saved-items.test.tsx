@@ -7,7 +7,7 @@ import { keepEdit } from '../../src/app/panels/terminal/unsaved-edits.ts';
 import { scenarioDraft } from '../../src/app/shell/cluster-editor/useScenario.ts';
 import { openDropped } from '../../src/app/shell/files/open-dropped.ts';
 import { createBackup, readBackup, restoreBackup, type Backup } from '../../src/app/shell/sessions/backup-file.ts';
-import { otherVersions, switchTo } from '../../src/app/shell/sessions/other-versions.ts';
+import { otherVersions, switchTo } from '../../src/app/state/storage/other-versions.ts';
 import type { Draft } from '../../src/app/state/storage/draft.ts';
 import { navigate, store } from '../../src/app/state/index.ts';
 import { createServerFeed } from '../../src/app/state/activities/server-feed.ts';

@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { type Backup, readBackup, restoreBackup } from '../../src/app/shell/sessions/backup-file.ts';
 import { memorySessions } from '../../src/app/state/session/index.ts';
+import { otherVersions } from '../../src/app/state/storage/other-versions.ts';
 import { readHomeworkFile } from '../../src/features/homework/logic/homework-file.ts';
 import { type Assigned, readAssigned } from '../../src/features/homework/page/assigned.ts';
 import { namesIn, workIn, workKey } from '../../src/features/homework/page/assigned-work.ts';
@@ -47,6 +48,23 @@ test('a backup brings that work to a browser in which the student has just start
   expect(solvedIn(week3)).toEqual([0, 0]);
   expect(await restoreBackup(backup, memorySessions())).toMatchObject({ restored: 3, failed: 0 });
   expect(solvedIn(week3)).toEqual([2, 2]);
+});
+
+test('different work that the backup is ahead of stays as another version', async () => {
+  const commands = [{ atUs: 1, command: { type: 'kubectl', line: 'create namespace newer' } }];
+  const work = { name: NAME, commands, nowUs: 1, visits: [{ us: 1 }], answers: {}, hints: {}, seconds: 1 };
+  const [key, text] = [
+    `kubeglass.${workKey(week3.lessons[1]!.lesson, NAME, week3)}`,
+    JSON.stringify({ source: '', work }),
+  ];
+  await openApp({
+    hash: homeworkLink(files.title, files.lessons),
+    before: () => (fillStorage(), localStorage.setItem(key, text)),
+  });
+  await press(`Continue as ${NAME}`);
+  await press('etcd', await find('dialog', 'Homework: Week 3'));
+  await find('button', 'Lesson 2 of 2');
+  expect(otherVersions()).toMatchObject([{ key, text }]);
 });
 
 test('Start over clears that work in one assignment only, and for good', async () => {

@@ -11,7 +11,7 @@ import { Icon } from '../../ui/Icon.tsx';
 import { saveAndReload } from './backup-actions.ts';
 import { loadMerge } from './backup-file.ts';
 import { ConfirmDelete } from './ConfirmDelete.tsx';
-import { deleteVersion, otherVersions, switchTo, type OtherVersion } from './other-versions.ts';
+import { deleteVersion, otherVersions, switchTo, type OtherVersion } from '../../state/storage/other-versions.ts';
 
 interface Listed extends OtherVersion, WorkDescription {
   /** The details of the version that is in use. */

@@ -7,7 +7,7 @@ import { keep, kept } from '../../state/storage/local-storage.ts';
 import type { SavedSessions } from '../../state/session/index.ts';
 import { isDraftKey, isWorkKey, type WorkKey } from '../../state/storage/storage-keys.ts';
 import { workKeys, workText, writeWork } from '../../state/storage/stored-work.ts';
-import { keyInUse, otherVersionKey } from './other-versions.ts';
+import { keyInUse, otherVersionKey } from '../../state/storage/other-versions.ts';
 
 const VERSION = 1;
 const PREFERENCE_KEYS = ['kubeglass.settings', 'kubeglass.viKeys'] as const;

@@ -131,11 +131,13 @@ async function measure(program: string, flags: readonly string[]): Promise<Figur
     const commands: number[] = [];
     for (const line of LINES) commands.push(...(await round((at) => pages[at]!.type(line))));
     const { cpuMs, peakMiB } = await usageOf(server);
+    const rate = pages[0]!.bytes() / (performance.now() - startMs);
     return [
       ...percentiles(`class of ${STUDENTS}, ${flags.length > 0 ? 'with' : 'without'} --data: join`, joins),
       ...percentiles('… terminal command', commands),
       figure('… server CPU', (100 * (cpuMs - before.cpuMs)) / (performance.now() - startMs), '% of a core'),
       figure('… server memory, peak', peakMiB, 'MiB'),
+      { ...figure("… data for the first student's stage", rate, 'KB/s'), target: '< 50' },
     ];
   } finally {
     server.process.kill('SIGKILL');

@@ -1,6 +1,7 @@
 import type { Work } from '../logic/hand-in.ts';
 import type { Violation } from '../logic/means.ts';
 import { containingText, continuesLog, hasAnswersOf, type Lesson } from '../../lesson/logic/index.ts';
+import { keepVersion } from '../../../app/state/storage/other-versions.ts';
 import { StoredWork, workText } from '../../../app/state/storage/stored-work.ts';
 import type { OwnLesson } from '../../lesson/page/index.ts';
 
@@ -55,6 +56,12 @@ export const homeworkAt = (key: string, text: string): Homework | undefined =>
 
 const contains = ({ work: one }: Homework, { work: other }: Homework): boolean =>
   one.visits.length >= other.visits.length && hasAnswersOf(one, other) && continuesLog(one.commands, other.commands);
+
+/** Call this before `next` replaces the stored homework. Unless it continues that, both are kept. */
+export function keepIfDiffers(key: string, next: Homework): void {
+  const stored = findHomework(key);
+  if (stored && !contains(next, stored)) keepVersion(storageKey(key));
+}
 
 /** Of stored homework and a backup's, the one that continues the other. Returns undefined if neither does. */
 export const mergeHomework = (key: string, stored: string, restored: string): string | undefined =>

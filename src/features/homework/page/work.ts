@@ -3,7 +3,7 @@ import { continuesLog, hasAnswersOf, type Lesson, lessonFor } from '../../lesson
 import { parseSessionFile } from '../../../protocol/sessions/session-file.ts';
 import type { Assigned } from './assigned.ts';
 import { keepSet, workIn, workKey } from './assigned-work.ts';
-import { findHomework, storedHomework, type Homework } from './kept-homework.ts';
+import { findHomework, keepIfDiffers, storedHomework, type Homework } from './kept-homework.ts';
 import { activePlayer, type LoadedLesson, type Player } from '../../lesson/page/index.ts';
 import { translate } from '../../../app/i18n/index.ts';
 import { navigate, store, type Notice } from '../../../app/state/index.ts';
@@ -29,6 +29,7 @@ export function startHomework(lesson: Lesson, files: LessonFiles, name: string, 
   const stored = workIn(lesson, name, set);
   const isOpen = store().activity.current.lesson === key && stored?.inherited === findHomework(key)?.inherited;
   if (isOpen && !isOutOfDate(key)) return;
+  if (stored) keepIfDiffers(key, stored);
   const empty = { name, commands: [], nowUs: 0, visits: [], answers: {}, hints: {}, seconds: 0 };
   const translation = files.translation.trim() === '' ? undefined : files.translation;
   const homework = { ...stored, source: files.source, translation, set: set && keepSet(set) };

@@ -1,6 +1,6 @@
 /** When a backup and this browser have different versions of some work, one is in use and the other waits here. */
-import { OTHER_VERSION, isWorkKey, type WorkKey } from '../../state/storage/storage-keys.ts';
-import { workKeys, workText, writeWork } from '../../state/storage/stored-work.ts';
+import { OTHER_VERSION, isWorkKey, type WorkKey } from './storage-keys.ts';
+import { workKeys, workText, writeWork } from './stored-work.ts';
 
 export interface OtherVersion {
   /** Its own storage key. */
@@ -28,13 +28,16 @@ export const otherVersionKey = (key: WorkKey, text: string): WorkKey =>
   otherVersions().find((one) => one.key === key && one.text === text)?.id ??
   `${OTHER_VERSION}${Date.now()}.${Math.random().toString(36).slice(2, 8)}/${key}`;
 
+/** Keeps the stored text as another version, before it's replaced. Returns false if storage refuses. */
+export function keepVersion(key: WorkKey): boolean {
+  const text = workText(key);
+  return text === undefined || writeWork(otherVersionKey(key, text), text);
+}
+
 /**
  * Puts a version in use, and keeps the one that it replaces. Returns false if storage refuses. The version also keeps
  * its own key, because a tab that still has the replaced one open may write that again.
  */
-export function switchTo({ key, text }: OtherVersion): boolean {
-  const replaced = workText(key);
-  return (replaced === undefined || writeWork(otherVersionKey(key, replaced), replaced)) && writeWork(key, text);
-}
+export const switchTo = ({ key, text }: OtherVersion): boolean => keepVersion(key) && writeWork(key, text);
 
 export const deleteVersion = ({ id }: OtherVersion): void => void writeWork(id, undefined);
