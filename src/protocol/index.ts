@@ -13,6 +13,7 @@ export {
   parseFaultCommand,
   type SimulationCommand,
   type TrafficCommand,
+  userOf,
 } from './commands/commands.ts';
 export * from './records/diff.ts';
 export { fullVersion, thisEngine } from './sessions/engine.ts';

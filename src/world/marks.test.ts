@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import type { MarkRecord } from '../protocol/index.ts';
-import { mayWrite, Marks } from './marks.ts';
+import { mayWrite } from '../protocol/commands/may-write.ts';
+import { Marks } from './marks.ts';
 
 const mark = (id: number, atUs: number, about: string): MarkRecord => ({
   id,

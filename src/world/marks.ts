@@ -10,15 +10,6 @@ const NONE: readonly MarkRecord[] = Object.freeze([]);
 const isAct = ({ kind, params }: MarkRecord): boolean =>
   (kind === 'command' && !params['withImport'] && !params['byServer']) || kind === 'fault';
 
-const READ_ONLY =
-  /^(k|kubectl) ((-n|--namespace|--context)[ =]\S+ |-A )*(get|describe|logs|top|events|explain|version|api-resources|auth (can-i|whoami)|rollout (status|history))\b|^(cat|ls|clear|Enter)\b[^>]*$/;
-
-/**
- * Whether a command line can do more than read. It's for decisions that can't wait until the command has run. What a
- * command did is in its action's record: see `actions.ts`.
- */
-export const mayWrite = (line: string): boolean => line.split(/; |&&/).some((part) => !READ_ONLY.test(part.trim()));
-
 /** Reasons that are recorded for every pod and would drown out the others. */
 const QUIET = /^(kube-proxy|endpointslice)\.|^kubelet\.unconfigured$/;
 const SYSTEM = 'pods/kube-system/';

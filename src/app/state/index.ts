@@ -15,7 +15,8 @@ export { RECENT, type Language, type Settings, type SettingsState, type Theme } 
 export { detailsOf } from './queries/details.ts';
 export { fieldChanges, type FieldChange } from './queries/field-changes.ts';
 export { canComparePlatforms } from './queries/comparable.ts';
-export { mayWrite, isNews, type Marks } from '../../world/marks.ts';
+export { mayWrite } from '../../protocol/commands/may-write.ts';
+export { isNews, type Marks } from '../../world/marks.ts';
 export type { Messages } from '../../protocol/index.ts';
 export { isPageTerminal, isTerminalBusy, TERMINAL, type TranscriptState } from './commands/transcripts.ts';
 export { commandMayWrite, usersIn, wordsOf } from './commands/command-words.ts';

@@ -20,9 +20,13 @@ function onDiskFailure({ message }: Error): void {
   process.exit(74);
 }
 
-function closeOnSignal(server: RunningServer): void {
-  for (const signal of ['SIGINT', 'SIGTERM'] as const)
-    process.once(signal, () => void server.close().then(() => process.exit(0)));
+function closeOnSignal(server: RunningServer, data: DataDirectory | undefined): void {
+  const stop = async (): Promise<void> => {
+    await server.close();
+    if (data) console.log(`Stopped. Everything is saved in ${data.path}`);
+    process.exit(0);
+  };
+  for (const signal of ['SIGINT', 'SIGTERM'] as const) process.once(signal, () => void stop());
 }
 
 const HOLLOW_NODES =
@@ -55,7 +59,7 @@ async function open(
     await server.close();
     throw error;
   }
-  closeOnSignal(server);
+  closeOnSignal(server, data);
   return server;
 }
 

@@ -299,3 +299,7 @@ export interface ManifestProblem {
   /** Field path such as `spec.replicas`, when the API server named one. */
   readonly field?: string;
 }
+
+/** Who sent a command. The teacher's have no user, unless they are API requests. */
+export const userOf = (command: SimulationCommand): string | undefined =>
+  command.type === 'api' ? command.request.user : 'as' in command ? command.as : undefined;

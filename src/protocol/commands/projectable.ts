@@ -12,7 +12,7 @@ const after = (prefix: string): RegExp => new RegExp(`(${prefix})${VALUE}`, 'gi'
 const secretValues: readonly RegExp[] = [
   /(--(?:from-literal|env)[= ]\s*["'][^="']*=)[^"']*/g,
   after(String.raw`--(?:from-literal|env)[= ]\s*[^\s="']*=`),
-  after(String.raw`--[\w-]*(?:password|passwd|token|secret|key|auth|user)[= ]\s*`),
+  after(String.raw`--[\w-]*(?:password|passwd|pass|token|secret|key|auth|user)[= ]\s*`),
   after(String.raw`(?:password|passwd|pass|pwd|token|secret|key|credentials?)\w*\\?["']?(?:=|:\s*)`),
   after(String.raw`\b(?:password|identified by)\s+(?=\\?["'])`),
   /(\b(?:Bearer|Basic)\s+)[^\s"']+/g,

@@ -1,6 +1,6 @@
 import { subjectsOf } from '../../../protocol/behaviors/behavior-fields.ts';
 import type { ApiCommand, SimulationCommand } from '../../../protocol/index.ts';
-import { mayWrite } from '../../../world/marks.ts';
+import { mayWrite } from '../../../protocol/commands/may-write.ts';
 
 const MOST = 120;
 

@@ -1,13 +1,9 @@
 import type { LoggedCommand } from '../../../protocol/index.ts';
-import { mayWrite } from '../../../world/marks.ts';
+import { isCompound, mayWrite, onlyReads } from '../../../protocol/commands/may-write.ts';
 import type { Store } from '../store.ts';
 
 /** A younger command may not have reached etcd yet. */
 const WRITTEN_US = 1_000_000;
-const FILTERS = /\|\s*(grep|head|tail|wc|jq|less)\b/g;
-/** Shell syntax that can run another command or write a file. */
-const COMPOUND = /[|;&<>`\n]|\$\(/;
-const SHELL_READS = /^((pwd|echo|help|nslookup|dig)( .*)?|curl( -[sSiIvkL]+)* [^\s-]\S*|)$/;
 /** kubectl, except for the commands that can change something other than API objects. */
 const API_ONLY = /^(k|kubectl)( |$)(?!.*\b(exec|attach|cp|debug|edit|config|proxy|port-forward|dump)( |$))/;
 
@@ -33,6 +29,5 @@ export function hadNoEffect(store: Store, { atUs, command }: LoggedCommand): boo
   if (command.type === 'kubectl') return isIdle(command.line.replace(/^(kubectl )?/, 'kubectl '));
   if (command.type !== 'terminal' || command.close) return false;
   const line = command.input.trim();
-  if (COMPOUND.test(line.replace(FILTERS, ''))) return false;
-  return isIdle(line) || SHELL_READS.test(line) || wasNotFound(store, atUs, line);
+  return onlyReads(line) || (!isCompound(line) && (isIdle(line) || wasNotFound(store, atUs, line)));
 }

@@ -35,7 +35,8 @@ export class Session {
   private readonly replies = new Replies();
   /** Counts requests to open a session. Only the latest one is carried out. */
   private requests = 0;
-  private identity: object = {};
+  /** Waiting commands run only under the identity that they were given under. */
+  identity: object = {};
   /** Stands for a session that is about to be started. See `expectSession`. */
   expected: object | undefined;
   private branchNumber = 0;

@@ -101,6 +101,7 @@ export function JoinDialog({ isRemoved, onClose }: JoinDialogProps) {
           {problem === 'name-taken' && <Button onClick={askToReturn}>{t('returns.ask')}</Button>}
           {onClose && <Button onClick={onClose}>{t('join.later')}</Button>}
         </div>
+        <small className="soft">{t('join.teacher')}</small>
       </form>
     </Dialog>
   );

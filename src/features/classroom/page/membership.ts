@@ -16,9 +16,12 @@ export function applyRole({ session, playback, notices }: Store, feed: ServerFee
     // During the activity, an undo, a fault or a change of load would decide a student's result.
     session.isStudent = view.role !== 'teacher' || (!!view.shops && view.shops.phase !== 'interrupted');
     playback.setState({ isLocked: session.isStudent && session.isServed });
+    if (view.role !== 'guest' || !session.isServed) return;
+    // Someone else may join on this page, or it may be another class, so waiting commands must not run.
+    session.identity = {};
     // A guest is connected although no cluster arrives.
     const { notices: shown, dismiss } = notices.getState();
-    for (const { id, key } of shown) if (key === 'disconnected' && view.role === 'guest') dismiss(id);
+    for (const { id, key } of shown) if (key === 'disconnected') dismiss(id);
   };
   feed.subscribe((now, before) => now.class !== before.class && apply());
   apply();

@@ -19,6 +19,7 @@ test.each([
   'curl -u me:hunter2 -H "Authorization: Bearer hunter2" web',
   'echo -n hunter2 | base64',
   'base64 <<< hunter2',
+  'kubectl run cache --image=redis -- redis-server --requirepass hunter2',
   'export A=hunter2',
   'kubectl apply -f - <<EOF\ndata: {p: hunter2}\nkind: Secret\nEOF',
 ])('the secret value is hidden in: %s', (line) => {

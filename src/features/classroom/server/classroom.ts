@@ -5,6 +5,7 @@ import {
   type LessonProgress,
   type ReturnRequest,
   type SimulationCommand,
+  userOf,
 } from '../../../protocol/index.ts';
 import type { ShopsView } from '../../../protocol/host/class-shops.ts';
 import { STUDENT_ROLE } from '../../../simulation/cluster/api.ts';
@@ -20,7 +21,6 @@ import { cleanName, idFor, isSameName } from './names.ts';
 import type { JoinRequest } from './requests.ts';
 import { Returns } from './returns.ts';
 import { type ClassStore, newCode, newKey, type StudentRecord } from './state.ts';
-import { userOf } from './student-actions.ts';
 
 export const MAX_STUDENTS = 200;
 const KEPT_ACTIONS = 300;
@@ -151,14 +151,15 @@ export class Classroom {
     const seq = text === '' ? undefined : this.addAction(id, command, text);
     return (errors) => {
       const { actions } = this.store.state;
-      if (seq !== undefined && isRefusal(errors))
+      if (seq !== undefined && !isInput && isRefusal(errors))
         this.store.update({ actions: actions.map((one) => (one.seq === seq ? { ...one, refused: true } : one)) });
       if (this.find(id)) this.restoreAccess(id);
     };
   }
 
-  /** A student administers their namespace, so they can delete or edit the RoleBinding that lets them in. */
+  /** A student can delete or edit the RoleBinding that lets them in, and the teacher can delete their namespace. */
   private restoreAccess(id: string): void {
+    if (!this.has(`namespaces/${id}`)) return void this.setUp(id);
     const { cluster } = this.serverHost.run;
     const key = bindingKey(id);
     const subjects = (cluster.object(key)?.['subjects'] ?? []) as readonly { kind: string; name: string }[];

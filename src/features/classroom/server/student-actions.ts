@@ -1,20 +1,18 @@
-import type { LoggedCommand, SimulationCommand } from '../../../protocol/index.ts';
+import { onlyReads } from '../../../protocol/commands/may-write.ts';
+import { type LoggedCommand, userOf } from '../../../protocol/index.ts';
 import { STUDENT_PREFIX } from '../../../simulation/cluster/api.ts';
-import { actionText } from './action-text.ts';
 
 const READS = new Set(['get', 'list', 'watch']);
+const INTERRUPT = '\u0003';
 
-/** Who sent a command. The teacher's have no user, unless they are API requests. */
-export const userOf = (command: SimulationCommand): string | undefined =>
-  command.type === 'api' ? command.request.user : 'as' in command ? command.as : undefined;
-
-/** Whether a student ran a command after this virtual time. Reads with their own kubectl don't count. */
+/** Whether a student may have changed anything after this virtual time, in the cluster or in their files. */
 export function studentActedAfter(log: readonly LoggedCommand[], fromUs: number): boolean {
   const calls = new Set<number>();
   return log.some(({ atUs, command }) => {
     if (command.type === 'input') return atUs > fromUs && calls.has(command.call);
     if (!userOf(command)?.startsWith(STUDENT_PREFIX)) return false;
-    if (command.type !== 'api') return atUs > fromUs && actionText(command) !== '';
+    if (command.type === 'terminal') return atUs > fromUs && !onlyReads(command.input.replace(INTERRUPT, '').trim());
+    if (command.type !== 'api') return atUs > fromUs;
     calls.add(command.call);
     return atUs > fromUs && 'verb' in command.request && !READS.has(command.request.verb);
   });

@@ -154,6 +154,27 @@ test("the teacher's own example stays visible", async () => {
   );
 });
 
+test('once the teacher uses a password, their values are private too, and a student keeps their own', async () => {
+  await teacher.type('kubectl run db --image=busybox --env=DB_PASSWORD=zqteacher -- sh -c "printenv; sleep 999"');
+  await teacher.type('kubectl wait --for condition=Ready pod/db; sleep 5');
+  await ben.type('kubectl create configmap own --from-literal=color=red');
+  await ben.ask({ about: 'done', fromUs: 0, toUs: 1e10 });
+  await eventually(() =>
+    expect(stateOf(ben)['objects/configmaps/student-ben/own']).toMatchObject({ object: { data: { color: 'red' } } }),
+  );
+  expect(stateOf(ben)['objects/pods/default/db']).toMatchObject({ pod: { status: 'Running' } });
+  expect(teacher.text).toContain('zqteacher');
+  expect(valuesIn(ben.text)).toEqual([]);
+});
+
+test('a student whose namespace was deleted gets a new one with their next command', async () => {
+  await teacher.type('kubectl delete namespace student-ben');
+  await ben.type('kubectl get pods');
+  await eventually(async () =>
+    expect(await ben.type('kubectl get quota student -o name')).toBe('resourcequota/student\n'),
+  );
+});
+
 test('a guest gets only the fact that there is a class', async () => {
   await teacher.request('PUT', 'polls/q', { choices: 2 });
   for (const guest of [await served.guest().connect(), await served.guest().watch()]) {

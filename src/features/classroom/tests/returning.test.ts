@@ -1,4 +1,9 @@
-import { afterAll, beforeAll, expect, test, vi } from 'vitest';
+import { afterAll, beforeAll, expect, onTestFinished, test, vi } from 'vitest';
+import { WebSocket } from 'ws';
+import { createServerFeed, withServerFeed } from '../../../app/state/activities/server-feed.ts';
+import { createAppStore } from '../../../app/state/index.ts';
+import { type Connect, memorySessions, socketPort } from '../../../app/state/session/index.ts';
+import { applyRole } from '../page/membership.ts';
 import { eventually, type Person, ServedClass } from './served-class.ts';
 
 vi.setConfig({ testTimeout: 60_000, hookTimeout: 60_000 });
@@ -45,6 +50,31 @@ test("a flood of requests can't fill the teacher's page", async () => {
   expect(await waiting()).toHaveLength(3);
 });
 
+test("a command that waited for the server doesn't run as whoever joins on that page next", async () => {
+  const next = served.guest();
+  vi.stubGlobal(
+    'WebSocket',
+    class extends WebSocket {
+      constructor(url: string) {
+        super(url, { headers: next.headers });
+      }
+    },
+  );
+  const url = `${served.server.url.replace('http', 'ws')}/kubeglass/v1/viewer`;
+  const feed = createServerFeed();
+  const attach: Connect = withServerFeed((listener) => socketPort(url, listener), feed);
+  const store = createAppStore({ connect: attach, attach, feed, saved: memorySessions(), nextFrame: setTimeout });
+  onTestFinished(() => (store.session.close(), void vi.unstubAllGlobals()));
+  applyRole(store, feed);
+  await store.open('');
+  store.type('kubectl create configmap waited\n');
+  await eventually(() => expect(feed.getState().class).toEqual({ role: 'guest' }));
+  await next.request('POST', 'class/join', { code: served.code, name: 'Tom' });
+  await store.open('');
+  await eventually(() => expect(store.notices.getState().notices).toMatchObject([{ key: 'not-run.elsewhere' }]));
+  expect(await teacher.type('kubectl get configmaps -A')).not.toContain('waited');
+});
+
 /** Goes back to just before the teacher's command, after `meanwhile`. Resolves to whether the server did. */
 async function undoAfter(meanwhile: () => Promise<unknown>): Promise<boolean> {
   await teacher.type('sleep 2');
@@ -64,6 +94,9 @@ test('the teacher can go back only while no student has acted since', async () =
   expect(await undoAfter(() => ana.type('echo essay > notes.txt'))).toBe(false);
   expect(teacher.all('abandoned').at(-1)).toMatchObject({ isRefused: true });
   expect(await undoAfter(() => ana.request('POST', path, { metadata: { name: 'remote' } }))).toBe(false);
-  expect(await undoAfter(() => ana.request('GET', path))).toBe(true);
+  expect(await undoAfter(() => ana.type('kubectl get pods > pods.txt'))).toBe(false);
+  const look = () =>
+    Promise.all([ana.request('GET', path), ana.type('clear'), ana.type('kubectl get pods | grep web')]);
+  expect(await undoAfter(look)).toBe(true);
   expect(await ana.type('cat notes.txt; kubectl get cm remote -o name')).toBe('essay\nconfigmap/remote\n');
 });

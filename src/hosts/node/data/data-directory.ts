@@ -47,7 +47,7 @@ export class DataDirectory implements PluginStorage {
   readonly options: ServeOptions;
   /** What the plug-ins wrote before `record` was called. */
   private readonly unsaved: Record<string, unknown> = {};
-  private readonly path: string;
+  readonly path: string;
   private readonly file: LogFile<JournalRecord>;
   private readonly saved: Saved;
   private readonly settings: Settings | undefined;

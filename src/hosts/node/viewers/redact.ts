@@ -119,7 +119,7 @@ export function commandName(line: string): string {
   return name === line ? line : `${name} …`;
 }
 
-const redactBookmark = (bookmark: Bookmark): Bookmark =>
+export const redactBookmark = (bookmark: Bookmark): Bookmark =>
   bookmark.key === 'command'
     ? { ...bookmark, params: { what: commandName(String(bookmark.params['what'])) } }
     : bookmark;

@@ -1,15 +1,25 @@
-import type { Answer, OwnValue, Question, SpanRecord } from '../../../protocol/index.ts';
+import { holdsCredential } from '../../../protocol/commands/credentials.ts';
+import {
+  type Answer,
+  type Bookmark,
+  type OwnValue,
+  type Question,
+  type SpanRecord,
+  userOf,
+} from '../../../protocol/index.ts';
 import { answerQuestion } from '../../../simulation/cluster/answers.ts';
 import { STUDENT_PREFIX } from '../../../simulation/cluster/api.ts';
 import type { RunningSession } from '../../../simulation/cluster/running-session.ts';
 import { traceBetween } from '../../../simulation/cluster/trace/spans.ts';
 import { hasSecrets } from '../auth/secret-access.ts';
-import { commandName, QUOTES_INPUT, REDACTED, redactedAnswer, redactSpan } from './redact.ts';
+import { commandName, QUOTES_INPUT, REDACTED, redactBookmark, redactedAnswer, redactSpan } from './redact.ts';
 
 type Fields = Readonly<Record<string, unknown>>;
 
 /** The student in an object's key, in `namespace/name`, or in the name of a namespace or a user. */
 const OWNER = new RegExp(`^(?:[^/]+/)?(${STUDENT_PREFIX}[^/]+)`);
+/** The cluster's own namespace, and its simulated users. */
+const CLUSTERS_OWN = /^(?:[^/]+\/)?kube-system\b|^users$/;
 /** The owner of a value that no student may see. */
 const NOBODY = '';
 /** Fields whose own keys are the user's, and that hold nothing private. */
@@ -50,13 +60,13 @@ function publicValue(name: string, holder: Fields): unknown {
     case 'host':
       return 'asked' in holder ? REDACTED : value;
     case 'line':
-    case 'what':
-      return 'subjects' in holder || 'student' in holder ? commandName(String(value)) : value;
+      return 'subjects' in holder ? commandName(String(value)) : value;
     case 'method':
       return 'cause' in holder && typeof value === 'string'
         ? redactSpan(holder as unknown as SpanRecord).method
         : value;
     case 'params':
+      if (holder['key'] === 'command') return redactBookmark(holder as unknown as Bookmark).params;
       return QUOTES_INPUT.test(String(holder['method'] ?? holder['key'])) ? redactEach(value as Fields) : value;
     case 'calls':
     case 'lookups':
@@ -71,7 +81,21 @@ function publicValue(name: string, holder: Fields): unknown {
   }
 }
 
-/** The student whose record this is, or undefined if it doesn't say. */
+/** For each run, how many commands at the start of its log have no password of the teacher's, or -1 after the first. */
+const checkedCommands = new WeakMap<RunningSession, number>();
+
+/** Whether the teacher has used a password. From then on, their values are as private as a student's. */
+function hasTeachersPassword(run: RunningSession): boolean {
+  const checked = checkedCommands.get(run) ?? 0;
+  if (checked < 0 || checked === run.log.length) return checked < 0;
+  // A manifest that is typed spans several commands.
+  const recent = run.log.slice(Math.max(0, checked - 10));
+  const hasOne = holdsCredential(recent.filter(({ command }) => !userOf(command)?.startsWith(STUDENT_PREFIX)));
+  checkedCommands.set(run, hasOne ? -1 : run.log.length);
+  return hasOne;
+}
+
+/** The student whose record this is. Undefined if it's public, or if its parts have different owners. */
 function ownerOf(record: Fields, run: RunningSession): string | undefined {
   const { user, params, subjects, key, about, pod, by, namespace, handle } = record;
   if (handle !== undefined) {
@@ -81,11 +105,11 @@ function ownerOf(record: Fields, run: RunningSession): string | undefined {
   // Nothing says whose terminal sent a packet.
   if (record['kind'] === 'packet' && about === '') return NOBODY;
   const [author, subject] = [(params as Fields | undefined)?.['student'], Array.isArray(subjects) && subjects[0]];
-  for (const name of [author, subject, key, about, pod, by, user, namespace]) {
-    const owner = typeof name === 'string' ? OWNER.exec(name)?.[1] : undefined;
-    if (owner !== undefined) return owner;
-  }
-  return undefined;
+  const names = [author, subject, key, about, pod, by, user, namespace].filter((name) => typeof name === 'string');
+  if (names.length === 0 || record['table'] === 'actors') return undefined;
+  const student = names.map((name) => OWNER.exec(name)?.[1]).find(Boolean);
+  const isOwn = names.some((name) => CLUSTERS_OWN.test(name));
+  return student ?? (!isOwn && hasTeachersPassword(run) ? NOBODY : undefined);
 }
 
 /**

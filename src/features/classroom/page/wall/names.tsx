@@ -42,8 +42,10 @@ function setHidden(isHidden: boolean): void {
 export function followHiddenNames(feed: ServerFeed): void {
   let pageMask: PageMask | undefined;
   let names: readonly string[] = [];
+  // Only the teacher has the switch. It stays on if their page is signed out for a while.
+  let isTeacher = true;
   const update = (): void => {
-    const { numbers } = aliases.getState();
+    const numbers = isTeacher ? aliases.getState().numbers : undefined;
     const aliasOf = (id: string): string => (id.endsWith('…') ? '…' : `#${numberOf(numbers!, id)}`);
     const replace = (name: string): string => (name.startsWith('student-') ? `student-${aliasOf(name)}` : MASK);
     const text = numbers && { pattern: namesPattern(names), replace };
@@ -54,11 +56,11 @@ export function followHiddenNames(feed: ServerFeed): void {
   };
   const followClass = (): void => {
     const view = feed.getState().class;
-    // Only the teacher has the switch.
-    if (view?.role !== 'teacher') return void (view && pageMask && setHidden(false));
     // A removed student's name stays, because it's still in the history.
-    const added = view.students.map(({ name }) => name).filter((name) => !names.includes(name));
-    if (added.length === 0) return;
+    const students = view?.role === 'teacher' ? view.students : [];
+    const added = students.map(({ name }) => name).filter((name) => !names.includes(name));
+    if (!view || (added.length === 0 && isTeacher === (view.role === 'teacher'))) return;
+    isTeacher = view.role === 'teacher';
     names = [...names, ...added];
     update();
   };

@@ -28,11 +28,12 @@ export const classroom = {
     submit: 'Join',
     joining: 'Joining…',
     later: 'Not now',
+    teacher: "If you teach this class, open the teacher's link that the server printed.",
     problems: {
       'wrong-code': "That code doesn't match. Check the code on your teacher's screen.",
       'invalid-name': 'Enter a name with at least one letter or digit, and at most {{max}} characters.',
       'name-taken':
-        'Someone has already joined with this name. If that was you, select That was me. Otherwise, add an initial.',
+        'Someone has already joined with this name. If that was you, select “That was me”. Otherwise, add an initial.',
       declined: "Your teacher didn't let this device in. Talk to them, or join with another name.",
       full: 'This class is full. Ask your teacher to remove unused entries.',
       'too-fast': 'There were too many attempts. Wait a moment and try again.',

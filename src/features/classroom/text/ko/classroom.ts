@@ -31,6 +31,7 @@ export const classroom: Translation<typeof english> = {
     submit: '참여',
     joining: '참여하는 중…',
     later: '나중에',
+    teacher: '강사라면 서버가 출력한 강사용 링크를 여세요.',
     problems: {
       'wrong-code': '코드가 맞지 않습니다. 강사 화면의 코드를 확인하세요.',
       'invalid-name': '문자나 숫자를 포함한 {{max}}자 이내의 이름을 입력하세요.',
