@@ -14,7 +14,8 @@ import { gradebooks, type Gradebook, gradesCsv, gradeWarnings } from '../logic/g
 import { rowOf } from '../logic/hand-in.ts';
 import { isSetFile, misfitIn, readHomeworkFile } from '../logic/homework-file.ts';
 import { effortOf } from '../logic/grade-request.ts';
-import { isUnconfirmed, type Row } from '../logic/result.ts';
+import { confirmedGrade, type Row } from '../logic/result.ts';
+import { isForSet } from '../logic/set-report.ts';
 import { markdownPath, textOf } from '../../lesson/command/lesson-file.ts';
 import { readInputs, type Input } from './inputs.ts';
 import { setTableOf, tableOf } from './table.ts';
@@ -126,7 +127,7 @@ async function rowsOf({ lessons, inputs, limitMs, language }: Job, context: Comm
 }
 
 /**
- * Exits with 0 if every hand-in was graded, whatever its score. Exits with 1 if any couldn't be, if students share an ID
+ * Exits with 0 if every hand-in was graded, whatever its score. Exits with 1 if any couldn't be, if a student ID is in doubt
  * or if the gradebook leaves anyone out, and with 2 if the command line or the lesson is invalid or the CSV file can't
  * be written.
  */
@@ -140,7 +141,7 @@ export const command: Command = async (argv, context) => {
   }
   const { lessons, language, csv, gradebook } = job;
   const rows = await rowsOf(job, context);
-  const failed = rows.filter(({ grade }) => !grade || isUnconfirmed(grade)).length;
+  const failed = rows.filter((row) => !confirmedGrade(row) || (lessons.length > 1 && !isForSet(lessons, row))).length;
   const table = lessons.length > 1 ? setTableOf(lessons, rows, language) : tableOf(lessons[0]!, rows, language);
   const summary =
     lessons.length > 1

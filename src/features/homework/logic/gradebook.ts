@@ -45,19 +45,22 @@ export function gradebookCsv(original: Lesson, rows: readonly Row[], gradebook: 
   return csvText(layouts[gradebook](original.text.title, totalOf(original, () => 0).possible, marks));
 }
 
-/** Says which students of a graded lesson share an ID, and whom else `gradebook` leaves out, with what to do. */
+/** Says which students of a graded lesson share an ID or have two, and whom else `gradebook` leaves out, with what to do. */
 export function gradeWarnings(handIns: readonly Row[], language: LessonLanguage, gradebook?: Gradebook): string[] {
   const texts = reportTexts[language];
   const rows = countedRows(handIns);
   const graded = rows.filter(({ student, studentId }) => student && studentId);
   const byId = groupBy(graded, ({ studentId }) => studentId!.toLowerCase());
   const shared = [...byId.values()].filter((some) => some.length > 1);
+  const byBrowser = groupBy(graded, (row) => ownerOf({ ...row, studentId: undefined }));
+  const retyped = [...byBrowser.values()].filter((some) => some.some((row) => ownerOf(row) !== ownerOf(some[0]!)));
   const owners = new Set(graded.flatMap(({ student }) => student!.rows.map(ownerOf)));
   const missing = rows.filter((row) => !graded.includes(row) && !owners.has(ownerOf(row)));
   const namesOf = (some: readonly Row[]): string =>
     some.map(({ name, source }) => (name ? `${name} (${source})` : source)).join(', ');
   return [
     ...shared.map((some) => texts.sharedId(some[0]!.studentId!, namesOf(some))),
+    ...retyped.map((some) => texts.twoIds(some[0]!.name, some.map(({ studentId }) => studentId).join(', '))),
     ...(gradebook && missing.length > 0 ? [texts.leftOut(namesOf(missing))] : []),
   ].map(cleanName);
 }

@@ -24,6 +24,7 @@ interface ReportTexts {
   /** `others` are the sources of the student's hand-ins that don't count. */
   readonly best: (others: readonly string[]) => string;
   readonly sharedId: (id: string, students: string) => string;
+  readonly twoIds: (name: string, ids: string) => string;
   readonly leftOut: (students: string) => string;
   readonly set: {
     readonly columns: readonly string[];
@@ -103,6 +104,8 @@ const en: ReportTexts = {
   best: (others) => `The best of ${others.length + 1} hand-ins counts. Not counted: ${others.join(', ')}.`,
   sharedId: (id, students) =>
     `Gradebook files leave out ${students}, who share the student ID ${id}. If they are one student, merge their rows in the Grade tab, or grade only one of the files. Otherwise, ask for the right IDs and enter their points by hand.`,
+  twoIds: (name, ids) =>
+    `${name} handed in from one browser with the IDs ${ids}. If one is a typo, delete its line before you import the file.`,
   leftOut: (students) =>
     `The gradebook file leaves out ${students}, because the hand-in wasn't graded or has no student ID. Ask for it again, or enter the points by hand.`,
   set: {
@@ -127,7 +130,7 @@ const en: ReportTexts = {
     ],
     about: (lessons, sentence) => `${lessons.length === 1 ? 'Lesson' : 'Lessons'} ${lessons.join(', ')}: ${sentence}`,
     missing: 'No work.',
-    other: (source) => `${source} is for other homework. Only the lessons of this set count.`,
+    other: (source) => `${source} is for other homework, so it doesn't count.`,
     several: (count) => `${count} hand-ins have this name. The best one for each lesson counts.`,
   },
 };
@@ -199,6 +202,8 @@ const ko: ReportTexts = {
   best: (others) => `제출물 ${others.length + 1}개 중 결과가 가장 좋은 것을 반영합니다. 제외: ${others.join(', ')}.`,
   sharedId: (id, students) =>
     `학번(${id})이 같아 성적부 파일에서 제외되는 학생: ${students}. 같은 학생이면 채점 탭에서 행을 합치거나 파일 하나만 채점하세요. 다른 학생이면 올바른 학번을 확인하고 점수를 직접 입력하세요.`,
+  twoIds: (name, ids) =>
+    `${name} 님이 한 브라우저에서 서로 다른 학번(${ids})으로 제출했습니다. 오타가 있으면 파일을 가져오기 전에 그 줄을 삭제하세요.`,
   leftOut: (students) =>
     `채점되지 않았거나 학번이 없어 성적부 파일에서 제외되는 제출물: ${students}. 다시 요청하거나 점수를 직접 입력하세요.`,
   set: {
@@ -223,7 +228,7 @@ const ko: ReportTexts = {
     ],
     about: (lessons, sentence) => `레슨 ${lessons.join(', ')}: ${sentence}`,
     missing: '작업 내용이 없습니다.',
-    other: (source) => `${source}은(는) 다른 숙제의 제출물입니다. 이 숙제에 있는 레슨만 반영합니다.`,
+    other: (source) => `${source}은(는) 다른 숙제의 제출물이므로 반영하지 않습니다.`,
     several: (count) => `이 이름의 제출물이 ${count}개입니다. 레슨마다 결과가 가장 좋은 것을 반영합니다.`,
   },
 };

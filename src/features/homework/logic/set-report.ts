@@ -46,6 +46,13 @@ function withLessonNumbers(byLesson: readonly (readonly string[])[], language: L
   });
 }
 
+/** Whether a hand-in counts for a set. Another set's doesn't, even for a lesson that is in both. */
+export function isForSet(lessons: readonly Lesson[], { lesson, set }: Row): boolean {
+  const ids = lessons.map(({ id }) => id);
+  const handedOut = set?.lessons.map((reference) => reference.split('.')[0]) ?? ids;
+  return ids.includes(lesson!) && handedOut.join() === ids.join();
+}
+
 /** Each student's result. A lesson that was handed in more than once counts with its best hand-in. */
 export function studentsOf<R extends Row>(
   lessons: readonly Lesson[],
@@ -54,7 +61,8 @@ export function studentsOf<R extends Row>(
 ): StudentResult<R>[] {
   const { set, problems } = reportTexts[language];
   const students = studentsIn(rows);
-  const best = students.map((one) => lessons.map(({ id }) => bestOf(one.rows.filter(({ lesson }) => lesson === id))));
+  const inSets = students.map((one) => one.rows.filter((row) => isForSet(lessons, row)));
+  const best = inSets.map((own) => lessons.map(({ id }) => bestOf(own.filter(({ lesson }) => lesson === id))));
   const remarks = new Map<R | undefined, readonly string[]>([[undefined, [set.missing]]]);
   for (const [at, lesson] of lessons.entries()) {
     const handedIn = best.flatMap((own) => own[at] ?? []);
@@ -63,16 +71,14 @@ export function studentsOf<R extends Row>(
   return students.map((student, index) => {
     const own = student.rows;
     const counted = best[index]!;
-    const inSet = own.filter((row) => lessons.some(({ id }) => id === row.lesson));
+    const inSet = inSets[index]!;
     const handIns = new Set(inSet.map(({ key }) => key)).size;
     const strays = own.flatMap((row) => {
       if (!row.lesson) return row.problem ? problems[row.problem.reason](row.problem.detail ?? '') : [];
-      const ids = row.set?.lessons.map((reference) => reference.split('.')[0]).join();
-      const isForThis = inSet.includes(row) && (ids === undefined || ids === lessons.map(({ id }) => id).join());
-      return isForThis ? [] : set.other(row.source);
+      return inSet.includes(row) ? [] : set.other(row.source);
     });
     const byLesson = (inSet.length > 0 ? lessons : []).map((lesson, at) => {
-      const ungraded = own.filter((row) => row.lesson === lesson.id && row !== counted[at] && !confirmedGrade(row));
+      const ungraded = inSet.filter((row) => row.lesson === lesson.id && row !== counted[at] && !confirmedGrade(row));
       return [...remarks.get(counted[at])!, ...remarksOf(lesson, ungraded, language).flat()];
     });
     return {

@@ -63,7 +63,7 @@ test('each student has one row, in which the best hand-in of each lesson counts'
   expect(ada).toMatchObject({ date: TUESDAY, score: { tasks: { passed: 2 }, lessons: { passed: 2 }, seconds: 600 } });
   expect(ada!.remarks).toEqual(['2 hand-ins have this name. The best one for each lesson counts.']);
   expect(bo!.score).toMatchObject({ tasks: { passed: 0, total: 2 }, lessons: { passed: 0, total: 2 } });
-  expect(bo!.remarks).toEqual(['bo is for other homework. Only the lessons of this set count.', 'Lesson 1: No work.']);
+  expect(bo!.remarks).toEqual(["bo is for other homework, so it doesn't count.", 'Lesson 1: No work.']);
   expect([cy!.score, cy!.remarks[0]]).toEqual([undefined, expect.stringMatching(/^Lesson 1: .*different steps/)]);
   expect(unknown!.remarks).toEqual([expect.stringContaining("isn't a hand-in")]);
 
@@ -73,9 +73,11 @@ test('each student has one row, in which the best hand-in of each lesson counts'
   expect(setCsvOf(lessons, rows, 'ko').split('\r\n')[0]!.split('","')).toHaveLength(headings!.split('","').length);
 });
 
-test("a hand-in for another set is noted, even if it has only this set's lessons", () => {
+test("a hand-in for another set doesn't count, even if it has only this set's lessons", () => {
   const rows = rowsOf({ late: handInText({ ...setOf(MONDAY, solved(one, 'Ada')), lessons: ['one.a', 'stray.c'] }) });
-  expect(studentsOf(lessons, rows, 'en')[0]!.remarks[0]).toMatch(/^late is for other homework/);
+  expect(studentsOf(lessons, rows, 'en')).toMatchObject([
+    { score: undefined, remarks: ["late is for other homework, so it doesn't count."] },
+  ]);
 });
 
 test('of two equal hand-ins for one lesson, the later one counts', () => {

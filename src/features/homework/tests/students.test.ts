@@ -95,6 +95,12 @@ test.each(gradebooks)('%s gets the best points of a student who handed in twice'
   expect(gradeWarnings(rows, 'en', gradebook)).toEqual([]);
 });
 
+test('a student who corrected their ID is named, but not two namesakes', () => {
+  const [typo, right] = [{ ...marked('a', 'Ben', '1030', 5), ...X }, marked('b', 'Ben', '1003', 5)];
+  expect(gradeWarnings([typo, { ...right, ...X }], 'en')).toEqual([expect.stringMatching(/^Ben .* IDs 1030, 1003\./)]);
+  expect(gradeWarnings([typo, { ...right, ...Y }], 'en')).toEqual([]);
+});
+
 test('everyone whom a gradebook leaves out is named, until the teacher merges the rows of one ID', () => {
   const failed = { grade: undefined, problem: { reason: 'timeout' } } as const;
   const twice = [marked('a', 'Ana', '1', 3), marked('b', 'Ana Lee', '1', 7)];

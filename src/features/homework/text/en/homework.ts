@@ -156,7 +156,7 @@ export const homework = {
     link: 'Hand-in link',
     tooLong: 'Your work is too long for a link, so send the file.',
     contents:
-      'It contains your name, commands and answers, the hints that you opened, the time that you spent, the date and a random ID of this browser.',
+      'It contains your name and any ID that you entered, your commands and answers, the hints that you opened, the time that you spent, the date and a random ID of this browser.',
   },
   grade: {
     drop: 'Drop the hand-ins here, as files or a folder, or paste their links.',

@@ -147,7 +147,8 @@ export const homework: Translation<typeof english> = {
     downloaded: '{{file}} 파일을 내려받았습니다.',
     link: '제출 링크',
     tooLong: '작업 내용이 링크에 담기에는 너무 깁니다. 파일을 보내세요.',
-    contents: '이름, 명령, 답, 열어 본 힌트, 걸린 시간, 날짜, 이 브라우저의 무작위 ID가 들어 있습니다.',
+    contents:
+      '이름, 학번(입력한 경우), 명령, 답, 열어 본 힌트, 걸린 시간, 날짜, 이 브라우저의 무작위 ID가 들어 있습니다.',
   },
   grade: {
     format: 'CSV 형식',
