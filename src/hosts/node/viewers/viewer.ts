@@ -71,6 +71,12 @@ export class Viewer implements ConnectedPage {
     if (seq <= this.seq) this.acked = Math.max(this.acked, seq);
   }
 
+  /** Lets this page get a frame that is up to date, without waiting for the other pages. */
+  hurry(): void {
+    this.step = -1;
+    this.nowUs = this.serverHost.nowUs;
+  }
+
   /** Call this when the run is replaced. With `place`, the page keeps its history up to that position, if it has it. */
   reset(place: ChroniclePlace | undefined): void {
     const keepsPast = place !== undefined && this.place !== undefined && this.earliestUs <= this.serverHost.nowUs;

@@ -23,9 +23,10 @@ class Page implements ViewerWire {
   readonly viewer: Viewer;
   private readonly busyMs: number;
 
-  constructor(viewers: Viewers, busyMs = 0) {
+  constructor(viewers: Viewers, busyMs = 0, isCompact = false) {
     this.busyMs = busyMs;
-    this.viewer = viewers.add(this);
+    this.viewer = viewers.add(this, false, undefined, isCompact);
+    this.viewer.wantsFrames = true;
   }
 
   send(message: HostMessage): void {
@@ -97,10 +98,27 @@ test('a compact frame is compressed once per step, and a large one delays the ne
   frames.turn();
   expect([frames.step, frame.isDeflated]).toEqual([1, true]);
   expect(frames.after({ ...next }, nowUs)).toBe(frame);
-  clock.mockReturnValue(1_200);
+  clock.mockReturnValue(1_000 + frame.rest.length / 50);
+  frames.turn();
+  expect(frames.step).toBe(1);
+  clock.mockReturnValue(1_000 + frame.rest.length / 30 + 1);
   frames.turn();
   expect(frames.after(next, nowUs)).not.toBe(frame);
-  frames.hurry();
-  frames.turn();
-  expect(frames.step).toBe(3);
+});
+
+test("a page that is hurried gets a frame within the step, and the others don't", () => {
+  const clock = vi.spyOn(performance, 'now').mockReturnValue(1_000);
+  onTestFinished(() => clock.mockRestore());
+  const viewers = new Viewers(serverHost);
+  const pages = [new Page(viewers, 0, true), new Page(viewers, 0, true)];
+  const advance = (): number[] => {
+    serverHost.run.cluster.runUntil(serverHost.nowUs + 1_000_000);
+    serverHost.observe();
+    serverHost.onTurn!();
+    for (const { viewer, frames } of pages) viewer.ack(frames.length);
+    return pages.map(({ frames }) => frames.length);
+  };
+  expect([advance(), advance(), advance()].at(-1)).toEqual([2, 2]);
+  pages[0]!.viewer.hurry();
+  expect(advance()).toEqual([3, 2]);
 });

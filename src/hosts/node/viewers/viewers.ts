@@ -162,7 +162,7 @@ export class Viewers {
       viewer.seat?.onResult(admitted, result);
       viewer.send({ type: 'result', id, result });
       // A terminal's output comes with the next frame.
-      if (admitted.type === 'terminal') this.compactFrames.hurry();
+      if (admitted.type === 'terminal') viewer.hurry();
     });
   }
 
