@@ -26,6 +26,7 @@ test.each<SimulationCommand>([
   { type: 'kubectl', line: 'create secret generic key --from-literal=a=b' },
   { type: 'kubectl', line: 'get pods', as: 'student-ana' },
   { type: 'import', manifest: '[]' },
+  { type: 'kubectl', line: 'set env deploy/db DB_PASSWORD=made-up' },
 ])('a cluster with private data is withheld: %j', (command) => {
   expect(viewAt(deckWith(command), { at: 1, open: true }).cluster).toBe('withheld');
 });
