@@ -35,6 +35,8 @@ test.each([
   "$CFG->dbpass = 'made-up';",
   'app:made-up@tcp(db:3306)/app',
   'PASSWORD=environment',
+  "DB_PASSWORD = os.environ.get('DB_PASSWORD', 'made-up')",
+  "password: process.env.DB_PASSWORD || 'made-up',",
   'PASSWORD=no-one-knows',
   "CREATE USER app IDENTIFIED BY 'made-up'",
   'kubectl set env deploy/db MYSQL_PWD=made-up',
@@ -51,6 +53,7 @@ test.each([
 
 test.each([
   'key: app',
+  "DB_PASSWORD = os.environ.get('DB_PASSWORD', '')",
   'password: process.env.DB_PASSWORD,',
   "'PASSWORD': os.environ['DB_PASSWORD'],",
   "define('DB_PASSWORD', getenv('DB_PASSWORD'));",

@@ -6,7 +6,7 @@ const PASSWORD = String.raw`(?:pass(?:word|wd|phrase)|(?:[_.-]|db|require)pass|_
 /** The same for generated values, which are never short. */
 const TOKEN = String.raw`(?:token|credentials?|(?:api|access|secret|private|encryption)[_.-]?key(?:_base)?|(?<![\w-])secret(?==))`;
 /** A variable, code that reads one, a template, a path, a switch, a value that Kubeglass has replaced, or a simulated bootstrap token. */
-const HARMLESS = String.raw`\$[({A-Za-z_]|(?:process\.env|os\.environ|[\w.]{0,20}env(?:\.\w{1,9})?[([])|[-<*•=]|\.{0,2}/[\w.-]{1,40}/|(?:true|false|yes|no|null|placeholder|cGxhY2Vob2xkZXI|hidden-\d{1,9}|[a-z\d]{6}\.[a-z\d]{16})(?![\w-])`;
+const HARMLESS = String.raw`\$[({A-Za-z_]|(?:process\.env|os\.environ|[\w.]{0,20}env(?:\.\w{1,9})?[([])|[-<*•=)]|\.{0,2}/[\w.-]{1,40}/|(?:true|false|yes|no|null|placeholder|cGxhY2Vob2xkZXI|hidden-\d{1,9}|[a-z\d]{6}\.[a-z\d]{16})(?![\w-])`;
 const valueOf = (minLength: number): string => String.raw`["']{0,4}(?!${HARMLESS})[^\s"'\x60,;[\]{}]{${minLength},200}`;
 
 /** `NAME=VALUE`, `NAME: VALUE` unless it's prose, and `--NAME VALUE`, also as two items of a list. */
@@ -19,8 +19,10 @@ const credentials = [
   ...assignments(PASSWORD, valueOf(1)),
   ...assignments(TOKEN, valueOf(8)),
   String.raw`://[^\s:/@"]{0,200}:(?!${HARMLESS})[^\s/@"]{1,500}@`,
-  // PHP's define(), an XML element, and Go's MySQL driver.
-  String.raw`define\( ?["']\w{0,60}${PASSWORD}["'], ?(?=["'])${valueOf(1)}|<password>${valueOf(1)}|:(?!${HARMLESS})[^\s:@]{1,200}@tcp\(`,
+  // PHP's define(), and a variable's default in code.
+  String.raw`(?:(?:define|get|getenv|fetch)\( ?["']\w{0,60}${PASSWORD}["'],|${PASSWORD} (?:\|\||\?\?)) ?(?=["'])${valueOf(1)}`,
+  // An XML element, and Go's MySQL driver.
+  String.raw`<password>${valueOf(1)}|:(?!${HARMLESS})[^\s:@]{1,200}@tcp\(`,
   String.raw`authorization["':= ]{1,9}(?:bearer|basic) ${valueOf(8)}|BEGIN [a-z ]{0,20}PRIVATE KEY|(?:identified by|with password) (?=')${valueOf(1)}`,
   String.raw`\b(?:curl\b[^\n|;]{0,200} (?:-u|--user) ?[^\s:]{1,80}:|redis-cli\b[^\n|;]{0,200} -a )${valueOf(1)}`,
 ].map((source) => new RegExp(source, 'im'));

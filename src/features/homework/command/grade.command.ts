@@ -15,7 +15,7 @@ import { rowOf } from '../logic/hand-in.ts';
 import { isSetFile, misfitIn, readHomeworkFile } from '../logic/homework-file.ts';
 import { effortOf } from '../logic/grade-request.ts';
 import { confirmedGrade, type Row } from '../logic/result.ts';
-import { isForSet } from '../logic/set-report.ts';
+import { isForOtherSet } from '../logic/set-report.ts';
 import { markdownPath, textOf } from '../../lesson/command/lesson-file.ts';
 import { readInputs, type Input } from './inputs.ts';
 import { setTableOf, tableOf } from './table.ts';
@@ -141,7 +141,7 @@ export const command: Command = async (argv, context) => {
   }
   const { lessons, language, csv, gradebook } = job;
   const rows = await rowsOf(job, context);
-  const failed = rows.filter((row) => !confirmedGrade(row) || (lessons.length > 1 && !isForSet(lessons, row))).length;
+  const failed = rows.filter((row) => !confirmedGrade(row) || isForOtherSet(lessons, row)).length;
   const table = lessons.length > 1 ? setTableOf(lessons, rows, language) : tableOf(lessons[0]!, rows, language);
   const summary =
     lessons.length > 1

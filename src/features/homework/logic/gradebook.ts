@@ -57,7 +57,7 @@ export function gradeWarnings(handIns: readonly Row[], language: LessonLanguage,
   const owners = new Set(graded.flatMap(({ student }) => student!.rows.map(ownerOf)));
   const missing = rows.filter((row) => !graded.includes(row) && !owners.has(ownerOf(row)));
   const namesOf = (some: readonly Row[]): string =>
-    some.map(({ name, source }) => (name ? `${name} (${source})` : source)).join(', ');
+    [...new Set(some.map(({ name, source }) => (name ? `${name} (${source})` : source)))].join(', ');
   return [
     ...shared.map((some) => texts.sharedId(some[0]!.studentId!, namesOf(some))),
     ...retyped.map((some) => texts.twoIds(some[0]!.name, some.map(({ studentId }) => studentId).join(', '))),

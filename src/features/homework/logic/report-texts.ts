@@ -32,6 +32,7 @@ interface ReportTexts {
     readonly about: (lessons: readonly number[], sentence: string) => string;
     readonly missing: string;
     readonly other: (source: string) => string;
+    readonly browsers: string;
     readonly several: (count: number) => string;
   };
 }
@@ -107,7 +108,7 @@ const en: ReportTexts = {
   twoIds: (name, ids) =>
     `${name} handed in from one browser with the IDs ${ids}. If one is a typo, delete its line before you import the file.`,
   leftOut: (students) =>
-    `The gradebook file leaves out ${students}, because the hand-in wasn't graded or has no student ID. Ask for it again, or enter the points by hand.`,
+    `The gradebook file leaves out the hand-ins of ${students}, because they weren't graded or have no student ID. If a student has no other one, ask for it again, or enter the points by hand.`,
   set: {
     columns: [
       'Name',
@@ -132,6 +133,7 @@ const en: ReportTexts = {
     missing: 'No work.',
     other: (source) => `${source} is for other homework, so it doesn't count.`,
     several: (count) => `${count} hand-ins have this name. The best one for each lesson counts.`,
+    browsers: 'They come from different browsers. If two students have this name, split the row.',
   },
 };
 
@@ -205,7 +207,7 @@ const ko: ReportTexts = {
   twoIds: (name, ids) =>
     `${name} 님이 한 브라우저에서 서로 다른 학번(${ids})으로 제출했습니다. 오타가 있으면 파일을 가져오기 전에 그 줄을 삭제하세요.`,
   leftOut: (students) =>
-    `채점되지 않았거나 학번이 없어 성적부 파일에서 제외되는 제출물: ${students}. 다시 요청하거나 점수를 직접 입력하세요.`,
+    `채점되지 않았거나 학번이 없어 성적부 파일에서 제외되는 제출물: ${students}. 그 학생의 다른 제출물이 없다면 다시 요청하거나 점수를 직접 입력하세요.`,
   set: {
     columns: [
       '이름',
@@ -230,6 +232,7 @@ const ko: ReportTexts = {
     missing: '작업 내용이 없습니다.',
     other: (source) => `${source}은(는) 다른 숙제의 제출물이므로 반영하지 않습니다.`,
     several: (count) => `이 이름의 제출물이 ${count}개입니다. 레슨마다 결과가 가장 좋은 것을 반영합니다.`,
+    browsers: '서로 다른 브라우저에서 제출했습니다. 이름이 같은 두 학생이라면 행을 나누세요.',
   },
 };
 

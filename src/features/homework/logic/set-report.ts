@@ -1,4 +1,5 @@
 // The teacher's table for a set of lessons, with one row for each student.
+import { groupBy } from '../../../protocol/collections.ts';
 import { cleanName, type Lesson, type LessonLanguage } from '../../lesson/logic/index.ts';
 import { textOf } from './feedback.ts';
 import { type Cell, csvText, dateText, remarksOf, rivalRemarks } from './report.ts';
@@ -46,12 +47,11 @@ function withLessonNumbers(byLesson: readonly (readonly string[])[], language: L
   });
 }
 
-/** Whether a hand-in counts for a set. Another set's doesn't, even for a lesson that is in both. */
-export function isForSet(lessons: readonly Lesson[], { lesson, set }: Row): boolean {
-  const ids = lessons.map(({ id }) => id);
-  const handedOut = set?.lessons.map((reference) => reference.split('.')[0]) ?? ids;
-  return ids.includes(lesson!) && handedOut.join() === ids.join();
-}
+/** Whether a hand-in was made for a set with other lessons. It then doesn't count, even for a lesson that is in both. */
+export const isForOtherSet = (lessons: readonly Lesson[], { set }: Row): boolean =>
+  lessons.length > 1 &&
+  set !== undefined &&
+  set.lessons.map((reference) => reference.split('.')[0]).join() !== lessons.map(({ id }) => id).join();
 
 /** Each student's result. A lesson that was handed in more than once counts with its best hand-in. */
 export function studentsOf<R extends Row>(
@@ -60,8 +60,12 @@ export function studentsOf<R extends Row>(
   language: LessonLanguage,
 ): StudentResult<R>[] {
   const { set, problems } = reportTexts[language];
-  const students = studentsIn(rows);
-  const inSets = students.map((one) => one.rows.filter((row) => isForSet(lessons, row)));
+  const isOther = (row: R): boolean => isForOtherSet(lessons, row);
+  const others = [...groupBy(rows.filter(isOther), ({ key }) => key).values()];
+  const students = [studentsIn(rows.filter((row) => !isOther(row))), ...others.map(studentsIn)].flat();
+  const inSets = students.map((one) =>
+    one.rows.filter((row) => !isOther(row) && lessons.some(({ id }) => id === row.lesson)),
+  );
   const best = inSets.map((own) => lessons.map(({ id }) => bestOf(own.filter(({ lesson }) => lesson === id))));
   const remarks = new Map<R | undefined, readonly string[]>([[undefined, [set.missing]]]);
   for (const [at, lesson] of lessons.entries()) {
@@ -93,6 +97,7 @@ export function studentsOf<R extends Row>(
       remarks: [
         ...new Set(strays.map(cleanName)),
         ...(handIns > 1 ? [set.several(handIns)] : []),
+        ...(new Set(inSet.map(({ browserId }) => browserId)).size > 1 ? [set.browsers] : []),
         ...rivalRemarks(student, language),
         ...withLessonNumbers(byLesson, language),
       ],

@@ -80,6 +80,22 @@ test("a hand-in for another set doesn't count, even if it has only this set's le
   ]);
 });
 
+test("another set's hand-in doesn't turn a student into two, and a row from two browsers says so", () => {
+  const rows = rowsOf({
+    phone: handInText({ ...setOf(MONDAY, solved(one, 'Ada')), browserId: 'x' }),
+    laptop: handInText({ ...setOf(MONDAY, solved(two, 'Ada')), browserId: 'y' }),
+    other: handInText({ ...setOf(MONDAY, begun(one, 'Ada')), browserId: 'z', lessons: ['one.a', 'stray.c'] }),
+  });
+  expect(studentsOf(lessons, rows, 'en')).toMatchObject([
+    {
+      name: 'Ada',
+      sources: ['phone', 'laptop'],
+      remarks: [expect.any(String), expect.stringMatching(/different browsers/)],
+    },
+    { name: 'Ada', sources: ['other'], score: undefined },
+  ]);
+});
+
 test('of two equal hand-ins for one lesson, the later one counts', () => {
   const handIn = { ...begun(one, 'Ada'), browserId: 'x' };
   const counted = (a: Partial<HandIn>, b: Partial<HandIn>): string[] => {

@@ -108,7 +108,7 @@ test('everyone whom a gradebook leaves out is named, until the teacher merges th
   const rows = [...twice, ...others, marked('e', 'Ed', '5', 2), { ...marked('f', 'ED', '5', 0), ...failed }];
   const shared = expect.stringMatching(/^Gradebook files leave out Ana \(a\), Ana Lee \(b\), who share the .* ID 1\./);
   expect(gradeWarnings(rows, 'en')).toEqual([shared]);
-  expect(gradeWarnings(rows, 'en', 'moodle')).toEqual([shared, expect.stringContaining('out Cy (c), Di (d), because')]);
+  expect(gradeWarnings(rows, 'en', 'moodle')).toEqual([shared, expect.stringContaining('of Cy (c), Di (d), because')]);
   expect(gradebookCsv(quiz, rows, 'moodle')).toBe('"ID number","Name","Quiz"\r\n"5","Ed",2\r\n');
   const merged = twice.map((one) => ({ ...one, group: 'one' }));
   expect(gradeWarnings(merged, 'en', 'moodle')).toEqual([]);
