@@ -26,7 +26,7 @@ const secretValues: readonly RegExp[] = [
 ];
 
 /** Hides the values in a command line that may be secret. Applying it again changes nothing. */
-const hideValues = (line: string): string =>
+export const hideValues = (line: string): string =>
   secretValues.reduce((text, pattern) => text.replace(pattern, `$1${HIDDEN}`), line);
 
 /** The first line of a description, without secret values. The other lines are a manifest or a file, so they're left out. */

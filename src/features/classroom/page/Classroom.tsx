@@ -33,14 +33,15 @@ export function Classroom() {
   const isPrivate = usePrivate();
   const role = view?.role;
   useEffect(() => {
-    if (role === 'guest') navigate({ dialog: 'class' });
+    // A homework link has a dialog of its own, and needs no class.
+    if (role === 'guest') navigate({ dialog: pageState.getState().dialog ?? 'class' });
     else if (role === 'student' && pageState.getState().dialog === 'class') close();
   }, [role]);
   if (!view) return null;
   return (
     <>
       <ClassBar view={view} />
-      {view.role === 'guest' && (dialog === 'class' || !isPrivate) && (
+      {view.role === 'guest' && (dialog === 'class' || (!dialog && !isPrivate)) && (
         <JoinDialog isRemoved={isRemoved} onClose={isPrivate ? close : undefined} />
       )}
       {dialog === 'class' && view.role === 'teacher' && (

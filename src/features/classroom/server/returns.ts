@@ -47,6 +47,8 @@ export class Returns {
   decide(number: number, isApproved: boolean): boolean {
     const request = this.byTicket.values().find((one) => one.number === number && one.isApproved === undefined);
     if (!request) return false;
+    // The student's other requests are abandoned, or someone else's.
+    for (const other of this.byTicket.values()) if (isApproved && other.student === request.student) other.isApproved ??= false;
     request.isApproved = isApproved;
     request.expiry.refresh();
     this.onChange();

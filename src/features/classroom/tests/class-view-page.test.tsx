@@ -152,6 +152,16 @@ test("a failed node doesn't hide a student's own mistake", async () => {
   expect(tiles()[1]).toHaveTextContent('Ed Stuck No endpoints');
 });
 
+test("a stuck student's explanation hides a password that it quotes", async () => {
+  const { app, view } = await startClass({ Ed: ['run client --image=mysql:8 --command -- "mysql -uroot -phunter2"'] });
+  await app.advanceBy(90_000);
+  show(view);
+  await waitFor(() => press(/^Ed Stuck/));
+  const status = screen.getByRole('group', { name: 'Status' });
+  expect(status).toHaveTextContent('mysql -uroot -p•••');
+  expect(status).not.toHaveTextContent('hunter2');
+});
+
 test('the QR code stays while students join', async () => {
   const { view } = await startClass({ Ada: [] });
   const { rerender, onClose } = show({ ...view, students: [] });

@@ -163,6 +163,7 @@ test('once the teacher uses a password, their values are private too, and a stud
     expect(stateOf(ben)['objects/configmaps/student-ben/own']).toMatchObject({ object: { data: { color: 'red' } } }),
   );
   expect(stateOf(ben)['objects/pods/default/db']).toMatchObject({ pod: { status: 'Running' } });
+  expect(await ben.ask({ about: 'problems', manifest: 'kind: Pod' })).toContain('apiVersion not set');
   expect(teacher.text).toContain('zqteacher');
   expect(valuesIn(ben.text)).toEqual([]);
 });

@@ -35,14 +35,15 @@ test('a student continues on another device once the teacher approves that devic
   expect(laptop.headers).toEqual({});
 
   await teacher.request('PUT', `class/returns/${own.number}`);
-  expect((await askAs(impostor, 'i')).body.reason).toBe('waiting');
-  await teacher.request('DELETE', `class/returns/${other.number}`);
   expect((await askAs(impostor, 'i')).body.reason).toBe('declined');
   expect((await askAs(laptop, 'l')).body).toMatchObject({ role: 'student', student: { id: 'student-ana' } });
   expect(await waiting()).toEqual([]);
   for (const device of [await laptop.connect(), ana]) expect(await device.type('kubectl get cm')).toContain('mine');
   // An approval is for one device.
-  expect((await askAs(served.guest(), 'l')).body.reason).toBe('waiting');
+  const again = (await askAs(impostor, 'l')).body;
+  expect(again.reason).toBe('waiting');
+  await teacher.request('DELETE', `class/returns/${again.number}`);
+  expect((await askAs(impostor, 'l')).body.reason).toBe('declined');
 });
 
 test("a flood of requests can't fill the teacher's page", async () => {

@@ -153,7 +153,9 @@ export function answerForStudent(run: RunningSession, question: Question, studen
   const visible = <Value>(value: Value): Value => splitStudentValues(value, run, student).shared;
   if (question.about === 'notes' && (ownerOf({ key: question.object }, run) ?? student) !== student)
     return { about: 'notes', notes: [] };
-  if (question.about !== 'trace' || hasSecrets(run))
-    return visible((hasSecrets(run) ? redactedAnswer : answerQuestion)(run, question));
-  return { about: 'trace', json: JSON.stringify(traceBetween(run.cluster, question.fromUs, question.toUs, visible)) };
+  if (question.about === 'trace' && !hasSecrets(run))
+    return { about: 'trace', json: JSON.stringify(traceBetween(run.cluster, question.fromUs, question.toUs, visible)) };
+  // An answer's `about` isn't an object's key.
+  const { about, ...content } = (hasSecrets(run) ? redactedAnswer : answerQuestion)(run, question);
+  return { about, ...visible(content) } as Answer;
 }

@@ -1,6 +1,7 @@
 import { useEffect } from 'react';
 import { Notices } from '../../../../app/shell/Notices.tsx';
 import { navigate } from '../../../../app/state/index.ts';
+import { Returns } from '../Returns.tsx';
 import { useClassView } from '../use-server.ts';
 import { StudentPage } from './student/StudentPage.tsx';
 import { TeacherPage } from './teacher/TeacherPage.tsx';
@@ -15,6 +16,7 @@ export function ShopsPage() {
   const { shops } = view;
   return (
     <div className="shops">
+      {view.role === 'teacher' && <Returns view={view} />}
       {view.role === 'teacher' ? (
         <TeacherPage key={`${shops.poll} ${shops.failedAtUs}`} shops={shops} code={view.code} />
       ) : (

@@ -1,5 +1,6 @@
 import { useMemo, useState, type ReactNode } from 'react';
 import { Text } from '../../../../app/guide/document/Text.tsx';
+import { hideValues } from '../../../../protocol/commands/projectable.ts';
 import { useTexts } from '../../../../app/i18n/index.ts';
 import { canFilter, chooseNamespace } from '../../../../app/state/world/choose-namespace.ts';
 import { store } from '../../../../app/state/index.ts';
@@ -58,7 +59,7 @@ function Reasons({ student }: Pick<StudentDetailsProps, 'student'>) {
   const summary = useSummary(student);
   const { name, state, work, progress } = student;
   const reasons = useMemo(() => work?.troubles.map(({ explain }) => explain()) ?? [], [work]);
-  const shown = (text: string): string => (isHidden ? withoutNames(text, name) : text);
+  const shown = (text: string): string => hideValues(isHidden ? withoutNames(text, name) : text);
   return (
     <div className="student-details__reasons" role="group" aria-label={t('details.status')} tabIndex={0}>
       {reasons.map(({ title, text, detail }, index) => (

@@ -12,20 +12,21 @@ export function withoutNames(text: string, name: string): string {
   return text.replace(STUDENT_ID, `student-${MASK}`).replace(WORD, (word) => (words.has(plain(word)) ? MASK : word));
 }
 
+const wordsOf = (name: string): string[] => (name.match(WORD) ?? []).filter((word) => plain(word) !== 'student');
+
+/** The source of a pattern for any of these words. A Korean particle may follow. */
+function anyOf(words: readonly string[]): string {
+  const longestFirst = [...new Set(words)].filter(Boolean).sort((a, b) => b.length - a.length);
+  return `(?<![\\p{L}\\p{M}])(?:${longestFirst.join('|') || '(?!)'})(?!\\p{sc=Latin})`;
+}
+
 /**
  * Matches students' namespaces, their whole names, and the words of those. Such a word can also be an ordinary one,
  * like "will", so it doesn't match if a sentence goes on after it.
  */
 export function namesPattern(names: readonly string[]): RegExp {
-  const wordsOf = (name: string): string[] => (name.match(WORD) ?? []).filter((word) => plain(word) !== 'student');
-  const anyOf = (texts: readonly string[]): string =>
-    `(?<![\\p{L}\\p{M}])(?:${
-      [...new Set(texts)]
-        .filter(Boolean)
-        .sort((a, b) => b.length - a.length)
-        .join('|') || '(?!)'
-    })(?!\\p{sc=Latin})`;
-  const whole = anyOf(names.map((name) => wordsOf(name).join('[^\\p{L}\\n]{1,3}')));
+  const real = names.filter((name) => wordsOf(name).length > 0);
+  const whole = anyOf(real.map((name) => name.match(/[\p{L}\p{M}]+/gu)!.join('[^\\p{L}\\n]{1,3}')));
   const word = anyOf(names.map(wordsOf).flatMap((words) => [...words, ...words.map(plain), plain(words.join(''))]));
   return new RegExp(`${STUDENT_ID.source}|${whole}|(?<=[-/"=])${word}|${word}(?! [^ -])(?! $)`, 'gu');
 }

@@ -251,6 +251,18 @@ test('a student returns on another device, and the teacher neither erases nor sh
   expect(errors).toEqual([]);
 }, 300_000);
 
+test('a homework link opens without joining', async () => {
+  const page = await visit('#homework=title:Week%203,node-dies.105fa9y,etcd-remembers.1eu9750', 390);
+  const dialog = page.getByRole('dialog', { name: /^Homework/ });
+  await dialog.getByRole('textbox').fill('Visitor');
+  await dialog.getByRole('textbox').press('Enter');
+  await page.locator('.guide__title').waitFor();
+  await barOf(page).getByText('Private cluster').waitFor();
+  await page.getByRole('button', { name: /^Lesson 1 of 2/ }).waitFor();
+  expect(await page.getByRole('dialog').count()).toBe(0);
+  expect(errors).toEqual([]);
+}, 120_000);
+
 test('a student on a phone loses a round, learns why, and wins the next try', { timeout: 300_000 }, async () => {
   const teacher = await visit(`?token=${TOKEN}`, 1024);
   await button(teacher, 'Keep your shop alive').click();
