@@ -80,7 +80,7 @@ export interface Seat {
   /** Undefined if the page has no limits. `ask` queues the answer to a question, and returns false if too many wait. */
   readonly allowance: { ask(answer: () => Promise<number>): boolean } | undefined;
   /** The parts of a frame that only this page gets. */
-  ownPart(frame: SharedFrame): Pick<Frame, 'output' | 'own'>;
+  ownPart(frame: Pick<SharedFrame, 'output' | 'own'>): Pick<Frame, 'output' | 'own'>;
   /** Whether going back to this virtual time would drop another user's commands. */
   erasesWork(run: RunningSession, atUs: number): boolean;
   /** Returns the command to run for a read-only page, or the reason why it's refused. */

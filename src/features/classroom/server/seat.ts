@@ -44,7 +44,7 @@ export class ClassSeat implements Seat {
   }
 
   /** A student's own values, and the output of this person's terminals, under the IDs that their page uses. */
-  ownPart({ output, own }: SharedFrame): Pick<Frame, 'output' | 'own'> {
+  ownPart({ output, own }: Pick<SharedFrame, 'output' | 'own'>): Pick<Frame, 'output' | 'own'> {
     const { member } = this;
     if (member.role !== 'student')
       return { output: output.filter(({ terminal }) => !terminal.startsWith(STUDENT_PREFIX)) };

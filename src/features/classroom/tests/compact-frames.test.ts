@@ -3,6 +3,7 @@ import { WebSocket } from 'ws';
 import { createServerFeed, withServerFeed } from '../../../app/state/activities/server-feed.ts';
 import { createAppStore } from '../../../app/state/index.ts';
 import { type Connect, memorySessions, socketPort } from '../../../app/state/session/index.ts';
+import { CompactFrames } from '../../../hosts/node/viewers/compact-frames.ts';
 import { followShops, showShops } from '../page/shops/show.ts';
 import { eventually, type Person, ServedClass } from './served-class.ts';
 import { step } from './shop-class.ts';
@@ -94,6 +95,24 @@ test("an old client and the teacher get the whole history as text, and needn't a
     expect(times).toEqual(framesOfBranch(ana).flatMap(({ changes }) => changes.map(({ atUs }) => atUs)));
     expect(page.compressed).toBe(0);
   }
+});
+
+test("a terminal's output comes between steps, and only once", async () => {
+  const page = await ana.newPage().watch();
+  await caughtUp(page);
+  const linesOf = (frames = page.all('frame')) =>
+    frames.flatMap(({ output }) => output.filter(({ text }) => text === 'between\n'));
+  const turn = vi.spyOn(CompactFrames.prototype, 'turn').mockReturnValue();
+  onTestFinished(() => turn.mockRestore());
+  await teacher.request('POST', 'clock', { paused: false });
+  await page.type('echo between');
+  await eventually(() =>
+    expect(linesOf(page.all('frame').filter(({ changes }) => changes.length === 0))).toHaveLength(1),
+  );
+  turn.mockRestore();
+  await advance(1_000);
+  await caughtUp(page);
+  expect(linesOf()).toHaveLength(1);
 });
 
 test("a page starts over when the teacher branches before its history's start", async () => {

@@ -55,7 +55,7 @@ export class Chronicle {
   private readonly rates = new Tape<LinkRate>(1_000);
   private readonly marks = new Tape<MarkRecord>(10_000);
   private readonly bookmarks = new Tape<Bookmark>(1_000);
-  private readonly output = new Tape<OutputRecord>(5_000);
+  readonly output = new Tape<OutputRecord>(5_000);
   private readonly tallies = new Tape<TallyRecord>(3_600);
   private readonly trips = new Tape<TripRecord>(400);
 

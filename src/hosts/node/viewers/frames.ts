@@ -9,6 +9,8 @@ import { splitStudentValues } from './student-values.ts';
 export interface SharedFrame {
   /** What follows `{"type":"frame","seq":N,`. */
   readonly rest: Buffer;
+  /** The same for a frame without any news, which can follow this one. Never compressed. */
+  readonly still: Buffer;
   /** Whether `rest` is compressed with raw DEFLATE. */
   readonly isDeflated?: boolean;
   /** The frame's `sinceUs`, or 0 if it has none. */
@@ -29,6 +31,7 @@ export interface SharedFrame {
  */
 const LARGE_BYTES = 32 * 1024;
 export const KEPT_MS = 2_000;
+const NO_NEWS = { changes: [], messages: [], fates: [], rates: [], marks: [], bookmarks: [] };
 
 /**
  * Caches serialized frames for the viewers of one host. Viewers at the same position, such as a class that opens the
@@ -93,18 +96,30 @@ export class Frames {
     const shown = this.isClass ? { ...withProjectableCommands(visible), output: undefined } : visible;
     const { shared, own } =
       this.isClass && readOnly ? splitStudentValues(shown, run) : { shared: shown, own: new Map() };
-    const frame: Omit<Frame, 'type' | 'seq' | 'output'> = {
+    const moment = {
       branch,
       nowUs: cluster.nowUs,
       revision: cluster.store?.revision ?? 0,
       clock,
-      ...shared,
-      ...(fleet ? { fleet } : {}),
       ...(this.isClass && more && { isPartial: true }),
       upcoming: observer.waits.upcoming(cluster.nowUs),
     };
-    const rest = Buffer.from(JSON.stringify(frame, fleet && plainColumns).slice(1));
+    const bytesOf = (frame: Omit<Frame, 'type' | 'seq' | 'output'>): Buffer =>
+      Buffer.from(JSON.stringify(frame, fleet && plainColumns).slice(1));
+    const [rest, still] = [
+      bytesOf({ ...moment, ...shared, ...(fleet && { fleet }) }),
+      bytesOf({ ...moment, ...NO_NEWS }),
+    ];
     const output = this.isClass ? passage.output : [];
-    return { rest, output, own, earliestUs: passage.sinceUs ?? 0, nowUs: cluster.nowUs, clock: this.clock, next };
+    return {
+      rest,
+      still,
+      output,
+      own,
+      earliestUs: passage.sinceUs ?? 0,
+      nowUs: cluster.nowUs,
+      clock: this.clock,
+      next,
+    };
   }
 }

@@ -104,12 +104,14 @@ function ownerOf(record: Fields, run: RunningSession): string | undefined {
   }
   // Nothing says whose terminal sent a packet.
   if (record['kind'] === 'packet' && about === '') return NOBODY;
+  if (record['table'] === 'actors') return undefined;
   const [author, subject] = [(params as Fields | undefined)?.['student'], Array.isArray(subjects) && subjects[0]];
   const names = [author, subject, key, about, pod, by, user, namespace].filter((name) => typeof name === 'string');
-  if (names.length === 0 || record['table'] === 'actors') return undefined;
-  const student = names.map((name) => OWNER.exec(name)?.[1]).find(Boolean);
-  const isOwn = names.some((name) => CLUSTERS_OWN.test(name));
-  return student ?? (!isOwn && hasTeachersPassword(run) ? NOBODY : undefined);
+  const student = names.find((name) => name.includes(STUDENT_PREFIX) && OWNER.test(name));
+  if (student !== undefined) return OWNER.exec(student)![1];
+  return names.length > 0 && hasTeachersPassword(run) && !names.some((name) => CLUSTERS_OWN.test(name))
+    ? NOBODY
+    : undefined;
 }
 
 /**
@@ -129,12 +131,12 @@ export function splitStudentValues<Root>(
     const holder = node as Fields;
     // A followed request contains the requests that other pods made for it.
     const owner = ('by' in holder ? ownerOf(holder, run) : undefined) ?? outerOwner ?? ownerOf(holder, run);
+    const isVisible = owner === undefined || owner === reader;
     let copy: Record<string, unknown> | undefined;
-    for (const name of Object.keys(holder)) {
+    for (const name in holder) {
       const value = holder[name];
       if (value === undefined || value === null || OPEN_FIELDS.has(name)) continue;
-      const isVisible = owner === undefined || owner === reader;
-      if (isVisible && name === 'object') continue;
+      if (isVisible && (typeof value !== 'object' || name === 'object')) continue;
       path.push(name);
       let shown = isVisible ? value : publicValue(name, holder);
       if (shown === value) shown = visit(value, owner);

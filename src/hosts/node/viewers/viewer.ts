@@ -35,6 +35,9 @@ export class Viewer implements ConnectedPage {
   private nowUs = 0;
   /** The page's history is complete only from this time. */
   private earliestUs = 0;
+  /** The last frame without its news, and how far the page has the terminals' output. */
+  private still: Buffer | undefined;
+  private outputEnd = 0;
   /** The `step` in which the last frame was sent. */
   private step = -1;
   /** The parts of a large cluster that the page wants in full detail. */
@@ -42,7 +45,7 @@ export class Viewer implements ConnectedPage {
   /** False while the page doesn't draw the cluster. It catches up afterward. */
   wantsFrames = true;
   private readonly serverHost: ServerHost;
-  private readonly frames: Frames;
+  readonly frames: Frames;
   private readonly wire: ViewerWire;
 
   constructor(serverHost: ServerHost, frames: Frames, wire: ViewerWire, readOnly: boolean, seat?: Seat) {
@@ -71,12 +74,6 @@ export class Viewer implements ConnectedPage {
     if (seq <= this.seq) this.acked = Math.max(this.acked, seq);
   }
 
-  /** Lets this page get a frame that is up to date, without waiting for the other pages. */
-  hurry(): void {
-    this.step = -1;
-    this.nowUs = this.serverHost.nowUs;
-  }
-
   /** Call this when the run is replaced. With `place`, the page keeps its history up to that position, if it has it. */
   reset(place: ChroniclePlace | undefined): void {
     const keepsPast = place !== undefined && this.place !== undefined && this.earliestUs <= this.serverHost.nowUs;
@@ -84,7 +81,8 @@ export class Viewer implements ConnectedPage {
     if (!keepsPast) this.earliestUs = 0;
     this.acked = this.seq;
     this.clock = '';
-    this.nowUs = 0;
+    this.nowUs = this.outputEnd = 0;
+    this.still = undefined;
     this.tellReset(keepsPast);
   }
 
@@ -93,14 +91,25 @@ export class Viewer implements ConnectedPage {
     if (!this.wantsFrames || this.acked < this.seq || this.wire.waitingBytes > MAX_WAITING_BYTES) return;
     const { place, frames } = this;
     const { chronicle } = this.serverHost;
-    if (this.step === frames.step) return;
+    if (this.step === frames.step) return this.sendOutput();
     if (place !== undefined && chronicle.isBehind(place)) return this.reset(undefined);
     if (place !== undefined && frames.clock === this.clock && chronicle.isAtEnd(place)) return;
     const frame = frames.after(place, this.nowUs, this.readOnly);
-    const { rest, isDeflated, clock, earliestUs, nowUs, next } = frame;
-    Object.assign(this, { clock, nowUs, place: next, step: frames.step });
+    const { rest, still, isDeflated, clock, earliestUs, nowUs, next, own } = frame;
+    const output = frame.output.slice(Math.max(0, frame.output.length - (next.output - this.outputEnd)));
+    Object.assign(this, { clock, nowUs, still, place: next, step: frames.step });
     this.earliestUs = Math.max(this.earliestUs, earliestUs);
-    this.wire.sendFrame(++this.seq, rest, this.seat?.ownPart(frame), isDeflated);
+    this.outputEnd = Math.max(this.outputEnd, next.output);
+    this.wire.sendFrame(++this.seq, rest, this.seat?.ownPart({ output, own }), isDeflated);
+  }
+
+  /** A student's terminal doesn't wait for the next step. */
+  private sendOutput(): void {
+    const { output: all } = this.serverHost.chronicle;
+    if (!this.seat || !this.still || all.end <= this.outputEnd) return;
+    const personal = this.seat.ownPart({ output: all.read(this.outputEnd), own: new Map() });
+    this.outputEnd = all.end;
+    if (personal.output.length > 0) this.wire.sendFrame(++this.seq, this.still, personal);
   }
 
   private tellReset(keepsPast: boolean): void {

@@ -23,10 +23,9 @@ class Page implements ViewerWire {
   readonly viewer: Viewer;
   private readonly busyMs: number;
 
-  constructor(viewers: Viewers, busyMs = 0, isCompact = false) {
+  constructor(viewers: Viewers, busyMs = 0) {
     this.busyMs = busyMs;
-    this.viewer = viewers.add(this, false, undefined, isCompact);
-    this.viewer.wantsFrames = true;
+    this.viewer = viewers.add(this);
   }
 
   send(message: HostMessage): void {
@@ -104,21 +103,4 @@ test('a compact frame is compressed once per step, and a large one delays the ne
   clock.mockReturnValue(1_000 + frame.rest.length / 30 + 1);
   frames.turn();
   expect(frames.after(next, nowUs)).not.toBe(frame);
-});
-
-test("a page that is hurried gets a frame within the step, and the others don't", () => {
-  const clock = vi.spyOn(performance, 'now').mockReturnValue(1_000);
-  onTestFinished(() => clock.mockRestore());
-  const viewers = new Viewers(serverHost);
-  const pages = [new Page(viewers, 0, true), new Page(viewers, 0, true)];
-  const advance = (): number[] => {
-    serverHost.run.cluster.runUntil(serverHost.nowUs + 1_000_000);
-    serverHost.observe();
-    serverHost.onTurn!();
-    for (const { viewer, frames } of pages) viewer.ack(frames.length);
-    return pages.map(({ frames }) => frames.length);
-  };
-  expect([advance(), advance(), advance()].at(-1)).toEqual([2, 2]);
-  pages[0]!.viewer.hurry();
-  expect(advance()).toEqual([3, 2]);
 });

@@ -121,7 +121,8 @@ export class Viewers {
     this.frames.turn();
     this.compactFrames.turn();
     for (const viewer of [...this.viewers]) {
-      if (performance.now() > endMs) return;
+      // Compact pages that were served in different turns would each need a frame of their own from then on.
+      if (viewer.frames !== this.compactFrames && performance.now() > endMs) continue;
       this.viewers.delete(viewer);
       this.viewers.add(viewer);
       viewer.turn();
@@ -161,8 +162,6 @@ export class Viewers {
     void this.serverHost.execute(admitted).then((result) => {
       viewer.seat?.onResult(admitted, result);
       viewer.send({ type: 'result', id, result });
-      // A terminal's output comes with the next frame.
-      if (admitted.type === 'terminal') viewer.hurry();
     });
   }
 
