@@ -5,6 +5,7 @@ import { copyFileSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { build, defineConfig, type InlineConfig, type Plugin, type Rolldown } from 'vite';
+import { browserTargets } from './scripts/browser-targets.ts';
 import { defineBuild } from './scripts/fresh-build.mjs';
 import { initialChunks } from './scripts/initial-chunks.ts';
 import { lessonCatalog } from './scripts/lesson-catalog-plugin.ts';
@@ -64,7 +65,7 @@ function wordsOf(language: string, chunks: readonly Rolldown.OutputChunk[], html
 
 /** Adds the first picture to the built index.html. It runs in another process, because it replaces global names. */
 async function drawFirstPicture(): Promise<void> {
-  const words = ['--import', '@oxc-node/core/register', 'scripts/first-picture/main.ts', join(dist, 'index.html')];
+  const words = ['scripts/first-picture/main.ts', join(dist, 'index.html')];
   await promisify(execFile)(process.execPath, words, { cwd: import.meta.dirname });
 }
 
@@ -147,6 +148,7 @@ function plainScript(entry: string, name: string, { define = {}, write = true } 
     plugins: [bundled.plugin()],
     define: { ...define, 'process.env.NODE_ENV': '"production"' },
     build: {
+      target: browserTargets,
       write,
       outDir: dist,
       emptyOutDir: false,
@@ -217,6 +219,7 @@ export default defineConfig({
     },
   },
   build: {
+    target: browserTargets,
     sourcemap: false,
     // The Content Security Policy would block a font or worker that is inlined as a data: URL.
     assetsInlineLimit: 0,

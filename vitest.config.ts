@@ -1,80 +1,76 @@
-import { defineConfig } from 'vitest/config';
-import { samples } from './scripts/checks/samples.ts';
+// docs/TESTING.md describes the projects, and which command runs each.
+import { availableParallelism, tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { configDefaults, defineConfig, type TestUserConfig } from 'vitest/config';
 import { lessonCatalog } from './scripts/lesson-catalog-plugin.ts';
-import { nodeTests, plugins } from './tests/harness/vitest-options.ts';
+import { hiddenChanges } from './tests/harness/hidden-changes.ts';
+import { noSkips } from './tests/harness/no-skips.ts';
+import { simulationBundle } from './tests/harness/simulation-bundle.ts';
 
-const inJsdom = { environment: 'jsdom', testTimeout: 60_000, setupFiles: ['tests/harness/component-setup.ts'] };
+/** Watch mode only detects changes in modules that Vite loads, so it doesn't use the simulation's bundle. */
+const isWatching = !process.argv.includes('run');
+const isCi = !['', '0', 'false'].includes(process.env['CI'] ?? '');
 
-/** The tests that open the whole page with `openApp`. */
-const wholePage = ['tests/page/*.test.tsx', 'src/**/*-page.test.tsx'];
+const MINUTE_MS = 60_000;
 
-/** The gate leaves these to the full suite. `npm run check -- --slow` runs those that a change reaches. */
-const slow = '**/*.slow.test.*';
+const inNode = { setupFiles: ['tests/harness/setup.ts', ...(isWatching ? ['src/simulation/cluster/preload.ts'] : [])] };
+const inJsdom = { environment: 'jsdom', setupFiles: [...inNode.setupFiles, 'tests/harness/component-setup.ts'] };
+/** The page keeps state in its modules, as it may until a reload, so each file gets a fresh process. */
+const asPage = { ...inJsdom, isolate: true };
+/** These work in real time, and a page keeps two cores busy, so they run last, one at a time. */
+const alone = { maxWorkers: 1, sequence: { groupOrder: 1 } };
+const inBrowser = { ...alone, setupFiles: ['tests/browser/built-page.ts'], testTimeout: 1.5 * MINUTE_MS };
+const unhurried = { testTimeout: 30 * MINUTE_MS };
 
-const inTestsFolders = '{,src/features/*/}tests/**/*.test.ts';
-const elsewhere = ['{,src/features/*/}tests/browser/**', '**/*.long.test.ts', slow];
+const tests = '{,src/features/*/}tests';
+const browser = `${tests}/browser`;
 
-/** These folders of `tests/` are projects of their own, which can run at the same time. `integration` has the rest. */
-const ownProjects = ['architecture', 'transcripts', 'guide'];
+/** A file belongs to the first project that matches it. A name starts with the first command that runs the project. */
+const projects: [name: string, include: string[], options: TestUserConfig][] = [
+  ['full:kubectl', ['tests/conformance/kubectl/real-kubectl.slow.test.ts'], { ...inNode, ...alone, ...unhurried }],
+  ['full:browser', [`${browser}/**/*.{slow,long}.test.ts`], inBrowser],
+  ['full:page', ['{src,tests}/**/*.{slow.test,sweep}.tsx'], { ...asPage, ...unhurried }],
+  ['full:node', ['{src,scripts,tests}/**/*.{slow.test,long.test,sweep}.ts'], { ...inNode, ...unhurried }],
 
-/** Tests that need no browser. Browser tests and seed sweeps have their own configuration. */
+  ['quick:browser', [`${browser}/**/*.quick.test.ts`], inBrowser],
+  // Projects start in the order of their names, so these long tests don't come after the many short unit tests.
+  ['quick:tools', ['tests/tools/*.quick.test.ts'], unhurried],
+  ['quick:integration', [`${tests}/**/*.quick.test.ts`, 'tests/architecture/*.test.ts'], inNode],
+
+  ['gate:browser', [`${browser}/**/*.test.ts`], inBrowser],
+  ['gate:page', ['tests/page/*.test.tsx', 'src/**/*-page.test.tsx'], asPage],
+  ['gate:component', ['{src,tests}/**/*.test.tsx'], { ...inJsdom, testTimeout: MINUTE_MS }],
+  ['gate:integration', [`${tests}/**/*.test.ts`], inNode],
+
+  ['quick:unit', ['{src,scripts}/**/*.test.ts'], inNode],
+];
+
 export default defineConfig({
-  plugins: [...plugins, lessonCatalog],
+  plugins: [...(isWatching ? [] : [simulationBundle]), lessonCatalog, hiddenChanges],
   test: {
-    ...nodeTests,
-    // These limits catch a hang. They don't measure speed.
-    testTimeout: 180_000,
-    hookTimeout: 180_000,
-    expect: { poll: { timeout: 30_000 } },
-    projects: [
-      {
-        extends: true,
-        test: {
-          name: 'unit',
-          include: ['src/**/*.test.ts', 'scripts/**/*.test.ts'],
-          exclude: ['**/tests/**', slow],
-        },
-      },
-      {
-        extends: true,
-        test: {
-          ...inJsdom,
-          name: 'component',
-          include: ['{src,tests}/**/*.test.tsx'],
-          exclude: [...wholePage, slow],
-        },
-      },
-      // The page keeps state in its modules, as it may until a reload, so each of these files gets a fresh process.
-      { extends: true, test: { ...inJsdom, name: 'page', include: wholePage, isolate: true, testTimeout: 180_000 } },
-      // A seed that fails is played again many times, to shorten its steps.
-      { extends: true, test: { ...inJsdom, name: 'play', include: ['tests/play/*.sweep.tsx'], testTimeout: 900_000 } },
-      { extends: true, test: { name: 'samples', include: [...samples] } },
-      ...ownProjects.map((name) => ({
-        extends: true as const,
-        test: { name, include: [`tests/${name}/**/*.test.ts`], exclude: [...elsewhere, ...samples] },
-      })),
-      {
-        extends: true,
-        test: {
-          name: 'integration',
-          include: [inTestsFolders],
-          exclude: [...elsewhere, ...samples, ...ownProjects.map((name) => `tests/${name}/**/*.test.ts`)],
-        },
-      },
-      { extends: true, test: { name: 'slow', include: ['{src,scripts,tests}/**/*.slow.test.ts'] } },
-      {
-        extends: true,
-        // Some of these open the whole page too.
-        test: { ...inJsdom, name: 'slow-component', include: ['{src,tests}/**/*.slow.test.tsx'], isolate: true },
-      },
-      {
-        extends: true,
-        test: {
-          name: 'long',
-          include: ['{,src/features/*/}tests/**/*.long.test.ts'],
-          exclude: ['{,src/features/*/}tests/browser/**'],
-        },
-      },
+    projects: projects.map(([name, include, options], index) => ({
+      extends: true,
+      test: { name, include, exclude: projects.slice(0, index).flatMap(([, earlier]) => earlier), ...options },
+    })),
+    reporters: [...configDefaults.reporters, ...(isCi ? [noSkips] : [])],
+    // Child processes inherit this, so no server that a test starts saves a class in the user's data folder.
+    env: { KUBEGLASS_DATA_HOME: join(tmpdir(), `kubeglass-tests-${process.pid}`) },
+    // Test files share a worker's modules, so the simulation and the browser start once for each worker.
+    isolate: false,
+    // A worker can take 2 GB of memory.
+    maxWorkers: Math.min(availableParallelism(), 4),
+    execArgv: [
+      // The simulation makes many short-lived objects. A larger young generation collects them less often.
+      '--max-semi-space-size=64',
+      // Helper threads would only wait for a core.
+      '--single-threaded-gc',
+      // Node.js has its own `localStorage`, which would hide that of jsdom or of a test.
+      '--no-experimental-webstorage',
     ],
+    fsModuleCache: true,
+    // All of the limits catch a hang. They don't measure speed.
+    testTimeout: 3 * MINUTE_MS,
+    hookTimeout: 3 * MINUTE_MS,
+    expect: { poll: { timeout: 30_000 } },
   },
 });

@@ -7,7 +7,7 @@ import { measureMinutes, measureOpening } from './bench-minutes.mjs';
 import { measureLoad, measureOverload, measureUpdate, measureWorld } from './bench-page.mjs';
 import { findBrowser } from './browser.mjs';
 import { ensureBuilt, dist } from './fresh-build.mjs';
-import { serveFolder } from './static-server.mjs';
+import { serveFolder } from '../src/hosts/node/static-server.ts';
 
 const measurements = {
   download: measureDownload,

@@ -4,7 +4,6 @@ import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { listItem } from './markdown-list.mjs';
-import { runTs } from './run-ts.mjs';
 import { root } from './setup.mjs';
 
 const page = join(root, 'docs', 'APPENDIX.md');
@@ -88,6 +87,6 @@ export function freshPage(text = readFileSync(page, 'utf8')) {
 }
 
 if (import.meta.url === pathToFileURL(process.argv[1] ?? '').href) {
-  writeFileSync(page, freshPage());
-  process.exitCode = await runTs(join(root, 'scripts', 'support-list.ts'), [page]);
+  const { withSupportList } = await import('../tests/harness/support-list.ts');
+  writeFileSync(page, await withSupportList(freshPage()));
 }

@@ -19,7 +19,7 @@ const inputs = [
   'scripts/lesson-pages',
   'scripts/manual',
   'scripts/first-picture',
-  'scripts/lesson-pictures',
+  'scripts/browser-targets.ts',
   'scripts/lesson-catalog-plugin.ts',
   'scripts/lesson-step-words.ts',
   'scripts/initial-chunks.ts',

@@ -3,10 +3,9 @@ import { existsSync, mkdirSync, mkdtempSync, readdirSync, renameSync, rmSync, st
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { ensureBuilt, filesUnder, hashFiles, PAGE_ONLY } from './fresh-build.mjs';
-import { bundle } from './run-ts.mjs';
 import { ensureReady, root } from './setup.mjs';
 
-const inputs = ['package.json', 'package-lock.json', 'scripts/run-ts.mjs', 'tsconfig', 'src'];
+const inputs = ['package.json', 'package-lock.json', 'vite.server.config.ts', 'tsconfig', 'src'];
 /** A running command may still load parts of an older bundle, such as when it starts a thread. */
 const KEEP_MS = 3_600_000;
 
@@ -55,7 +54,7 @@ function removeUnused(cache) {
 /** Returns the path of the server's bundle. */
 export async function serverBundle() {
   const cache = join(root, 'node_modules', '.cache', 'kubeglass', 'server');
-  const build = (outDir) => bundle(join(root, 'src/hosts/node/cli.ts'), { outDir });
+  const build = async (outDir) => (await import('./bundle.ts')).bundle('src/hosts/node/cli.ts', outDir);
   return join(await cachedBuild(cache, serverFingerprint, build), 'cli.mjs');
 }
 

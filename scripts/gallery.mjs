@@ -6,7 +6,7 @@ import { findBrowser } from './browser.mjs';
 import { ensureBuilt, dist } from './fresh-build.mjs';
 import { linkTo, topologyOf } from './session-link.mjs';
 import { ensureReady, root } from './setup.mjs';
-import { serveFolder } from './static-server.mjs';
+import { serveFolder } from '../src/hosts/node/static-server.ts';
 
 const folder = join(root, 'docs', 'gallery');
 

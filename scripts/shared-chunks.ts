@@ -1,6 +1,6 @@
 // The page, the simulation worker and the packaged server are built separately, so each would have its own copy of a
 // library. Each module in shared-chunks.json gets one file with stable exports instead. The name's prefix says which
-// build emits it. The page imports the worker's files, and the server (package.mjs) imports both kinds.
+// build emits it. The page imports the worker's files, and the server (vite.server.config.ts) imports both kinds.
 import { basename, join } from 'node:path';
 import type { Plugin, Rolldown } from 'vite';
 import sharedChunks from './shared-chunks.json' with { type: 'json' };
@@ -22,7 +22,7 @@ const workerFiles = new Map<string, string>();
 
 /**
  * For the workers' builds. The names must sort after the worker's own file, because Vite starts the first entry.
- * built-worker.long.test.ts checks.
+ * built-worker.slow.test.ts checks.
  */
 export const workerChunks = (): Plugin => ({
   name: 'kubeglass:worker-chunks',
@@ -59,3 +59,22 @@ export const pageChunks: Plugin = {
     },
   }),
 };
+
+/** For the server's build. `files` are the names in dist/assets. */
+export function importSharedChunks(files: readonly string[]): Plugin {
+  const chunks = new Map(
+    Object.entries(sharedChunks).map(([name, source]) => [
+      source.startsWith('.') ? join(importer, '..', source) : source,
+      files.find((file) => file.startsWith(`${name}-`)),
+    ]),
+  );
+  return {
+    name: 'kubeglass:import-shared-chunks',
+    enforce: 'pre',
+    resolveId(source, from) {
+      const id = source.startsWith('.') && from ? join(from, '..', source) : source;
+      // A subpath import, which package.json defines, is the same from any chunk.
+      return chunks.has(id) ? { id: `#assets/${chunks.get(id)}`, external: true } : null;
+    },
+  };
+}

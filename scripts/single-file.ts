@@ -4,6 +4,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { build, type Plugin, type PluginOption, type Rolldown } from 'vite';
 import { styleNonce } from '../src/app/ui/style-nonce.ts';
+import { browserTargets } from './browser-targets.ts';
 import { defineBuild } from './fresh-build.mjs';
 
 const root = join(import.meta.dirname, '..');
@@ -49,6 +50,7 @@ async function bundle({ plugins, treeshake }: Options): Promise<{ script: string
     define: defineBuild(),
     worker: { format: 'iife', rolldownOptions: { treeshake, output } },
     build: {
+      target: browserTargets,
       write: false,
       cssCodeSplit: false,
       modulePreload: false,

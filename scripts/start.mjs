@@ -2,7 +2,6 @@
 import { parseArgs } from 'node:util';
 import { ensureReady } from './setup.mjs';
 import { dist, ensureBuilt } from './fresh-build.mjs';
-import { serveFolder } from './static-server.mjs';
 
 const usage = 'usage: npm start [-- --port N]   (or PORT=N npm start)';
 const portsTried = 50;
@@ -15,6 +14,8 @@ function wantedPort() {
 }
 
 async function listen(first) {
+  // This needs the dependencies, which a fresh clone doesn't have when this file is loaded.
+  const { serveFolder } = await import('../src/hosts/node/static-server.ts');
   for (let port = first; port < first + portsTried && port <= 65535; port += 1) {
     try {
       return await serveFolder(dist, { port });

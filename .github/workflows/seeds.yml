@@ -19,4 +19,6 @@ jobs:
         with:
           node-version: 26
           cache: npm
-      - run: npm run test:sweeps -- --only seeds --only play --all-seeds
+      - run: npm run test:full -- .sweep.
+        env:
+          ALL_SEEDS: '1'

@@ -1,11 +1,12 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join, posix } from 'node:path';
 import { expect, test } from 'vitest';
+import { browserTargets } from '../../scripts/browser-targets.ts';
 import { freshPage } from '../../scripts/fidelity.mjs';
 import { anchorOf } from '../../scripts/manual/markdown.ts';
 import { withSupportList } from '../harness/support-list.ts';
 import { importTable } from './import-table.ts';
-import { repository, sourceFiles, sourceRoot } from './sources.ts';
+import { repository } from './sources.ts';
 
 const read = (file: string): string => readFileSync(join(repository, file), 'utf8');
 const exists = (path: string): boolean => existsSync(join(repository, path));
@@ -70,6 +71,19 @@ test('the npm scripts in the manual exist', () => {
   expect(invalidMatches(/npm run ([a-z:-]+)/g, (name) => name in scripts)).toEqual([]);
 });
 
+test('the build targets the browsers that INSTALL.md names', () => {
+  const [, chrome, firefox, safari] = /Chrome or Edge (\d+), Firefox (\d+), Safari ([\d.]+),/.exec(
+    read('docs/INSTALL.md'),
+  )!;
+  expect(browserTargets).toEqual([
+    `chrome${chrome}`,
+    `edge${chrome}`,
+    `firefox${firefox}`,
+    `safari${safari}`,
+    `ios${safari}`,
+  ]);
+});
+
 test('the ten files in the example in ARCHITECTURE.md contain the functions that it names', () => {
   const steps = [...read('docs/ARCHITECTURE.md').matchAll(/^\d+\. \[.*?\]\(\.\.\/(src\/.*?)\)(.*(?:\n {3}.*)*)/gm)];
   expect(steps).toHaveLength(10);
@@ -85,12 +99,7 @@ test('APPENDIX.md lists the current Differs notes (to update it, run node script
 });
 
 test('APPENDIX.md lists the current Support declarations (to update it, run node scripts/fidelity.mjs)', async () => {
-  // Vitest caches the result of `import.meta.glob`, so that wouldn't find a new file.
-  const files = sourceFiles().filter((file) => /^simulation\/.*support\.ts$/.test(file));
-  const modules: Record<string, Record<string, unknown>> = {};
-  for (const file of files)
-    modules[`../src/${file}`] = (await import(join(sourceRoot, file))) as Record<string, unknown>;
-  expect(read('docs/APPENDIX.md')).toBe(withSupportList(read('docs/APPENDIX.md'), modules));
+  expect(read('docs/APPENDIX.md')).toBe(await withSupportList(read('docs/APPENDIX.md')));
 });
 
 test('MODULES.md lists every module of the page', () => {

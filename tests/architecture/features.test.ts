@@ -9,7 +9,7 @@ const names = [...featureRules.keys()];
 
 /** The feature that plays lessons/. The tools that publish and test the course use it, and so may any test. */
 const COURSE = 'lesson';
-const COURSE_TOOLS = /^(scripts\/lesson-|scripts\/checks\/affected\.test|tests\/harness\/lessons\.ts|package\.json)/;
+const COURSE_TOOLS = /^(scripts\/lesson-|tests\/harness\/hidden-changes|tests\/harness\/lessons\.ts|package\.json)/;
 /** These tests may use several features together. */
 const COMBINED_TESTS = /^tests\/(browser|integration|page|released)\/.*\.test\.tsx?$/;
 

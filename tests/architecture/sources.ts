@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { importsIn, type Import } from '../../scripts/checks/imports.ts';
+import { importsIn, type Import } from './imports.ts';
 
 export const repository = dirname(dirname(dirname(fileURLToPath(import.meta.url))));
 export const sourceRoot = join(repository, 'src');

@@ -32,7 +32,7 @@ test('pull requests and the page need the whole gate, not only `npm test`', () =
   expect(read('test.yml')).toMatch(/^ {2}pull_request:.*^ +run: \.ci\/run$/ms);
   expect(read('pages.yml')).toContain('uses: ./.github/workflows/test.yml');
   const commands = readFileSync(join(repository, '.ci/run'), 'utf8').match(/^npm (run )?\S+/gm);
-  expect(commands).toEqual(['npm test', 'npm run test:rest']);
+  expect(commands).toEqual(['npm test', 'npm run test:all']);
 });
 
 test('a fork skips the tests, and the jobs after them still run', () => {

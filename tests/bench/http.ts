@@ -5,7 +5,7 @@ import type { Figure } from './table.ts';
 
 /** Measures the HTTP API over loopback. See http-run.ts. */
 export function http(): Figure[] {
-  const { stdout, stderr, status } = spawnSync(process.execPath, ['scripts/run-ts.mjs', 'tests/bench/http-run.ts'], {
+  const { stdout, stderr, status } = spawnSync(process.execPath, ['tests/bench/http-run.ts'], {
     encoding: 'utf8',
   });
   if (status !== 0) throw new Error(`the HTTP door could not be measured: ${stderr}`);

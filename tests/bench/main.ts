@@ -1,11 +1,12 @@
 // npm run bench [-- --json] [-- --only NAME] [-- --minutes N]
 // All figures come from one run, so their ratios are comparable even on a busy machine.
+import { globSync } from 'node:fs';
 import { parseArgs } from 'node:util';
+import { ensureBuilt } from '../../scripts/fresh-build.mjs';
 import { deployments, idle, scale, up } from './cluster.ts';
 import { doors } from './services.ts';
-import { endurance } from './endurance.ts';
 import { wakeUps } from './engine.ts';
-import { cold, reopen } from './fresh-process.ts';
+import { cold, endurance, reopen } from './fresh-process.ts';
 import { http, terminal } from './http.ts';
 import { packageSize } from './package.ts';
 import { download, fleet, load, middle, newcomer, overload, page, startup, unattended, views, world } from './page.ts';
@@ -16,12 +17,11 @@ import { scrub } from './scrub.ts';
 import { type Figure, printTable } from './table.ts';
 import '../../src/simulation/cluster/preload.ts';
 
-type Benchmarks = Record<string, () => Figure | Figure[] | Promise<Figure[]>>;
+type Benchmarks = Record<string, () => Figure | Figure[] | Promise<Figure | Figure[]>>;
 
-const ofFeatures = import.meta.glob<Benchmarks>('../../src/features/*/tests/benchmarks.ts', {
-  eager: true,
-  import: 'benchmarks',
-});
+const ofFeatures: Benchmarks = {};
+for (const file of globSync('src/features/*/tests/benchmarks.ts').sort())
+  Object.assign(ofFeatures, (await import(`../../${file}`)).benchmarks);
 
 const benches: Benchmarks = {
   engine: wakeUps,
@@ -38,7 +38,7 @@ const benches: Benchmarks = {
   scrub,
   fork,
   reopen,
-  ...Object.fromEntries(Object.values(ofFeatures).flatMap((own) => Object.entries(own))),
+  ...ofFeatures,
   endurance: () => endurance(minutes),
   package: packageSize,
   download,
@@ -53,7 +53,7 @@ const benches: Benchmarks = {
   fleet,
   world,
 };
-/** The benchmarks of `npm run bench:browser`, which measure what a user sees. */
+/** The benchmarks of `--browser`, which measure what a user sees. */
 const inBrowser = [
   'download',
   'startup',
@@ -98,6 +98,8 @@ function asked(): ReturnType<typeof wanted> {
 }
 
 const { names, json, minutes } = asked();
+// Some benchmarks measure the built page.
+ensureBuilt();
 const figures: Figure[] = [];
 for (const name of names) {
   if (!json) console.error(`measuring ${name} …`);

@@ -1,4 +1,4 @@
-// npm run test:pages [-- PAGE…] [--quiet]: runs the golden transcripts under bash with the built-in kubectl.
+// node tests/conformance/run-pages.ts [PAGE…] [--quiet]: runs the golden transcripts under bash with the built-in kubectl.
 import { join } from 'node:path';
 import { type CheckResult, judge, knownDifferences, printVerdict } from './known-differences.ts';
 import { matches } from './page-result.ts';

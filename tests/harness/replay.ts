@@ -1,7 +1,7 @@
 // Replays a saved session in Node.js. If it crashes, prints the last messages and decisions.
-// node scripts/run-ts.mjs tests/harness/replay.ts SESSION.json
+// node tests/harness/replay.ts SESSION.json
 // To pause in the debugger just before an event, pass the event's number:
-// node scripts/run-ts.mjs --inspect-brk tests/harness/replay.ts SESSION.json EVENT
+// node --inspect-brk tests/harness/replay.ts SESSION.json EVENT
 import { readFileSync } from 'node:fs';
 import { parseSessionFile } from '../../src/protocol/index.ts';
 import { RunningSession, SimulationCrash } from '../../src/simulation/cluster/running-session.ts';

@@ -1,4 +1,4 @@
-import { version } from '../../../package.json';
+import manifest from '../../../package.json' with { type: 'json' };
 import type { Engine } from './session-file.ts';
 
 /** Written in by the bundler: see `defineBuild` in scripts/fresh-build.mjs. Unbundled code has none. */
@@ -7,7 +7,7 @@ declare const KUBEGLASS_BUILD: string | undefined;
 /** Identifies this program in what it saves. A site can deploy many builds under one version. */
 export const thisEngine: Engine = {
   name: 'kubeglass',
-  version,
+  version: manifest.version,
   ...(typeof KUBEGLASS_BUILD === 'string' && { build: KUBEGLASS_BUILD }),
 };
 
@@ -19,5 +19,5 @@ export const fullVersion = (maker: Maker): string => [maker.version, maker.build
 /** The `fullVersion` of a file's maker, unless that is this program. An unknown build counts as the same. */
 export function otherVersion(maker: Maker): string | undefined {
   const isOtherBuild = maker.build && thisEngine.build && maker.build !== thisEngine.build;
-  return maker.version !== version || isOtherBuild ? fullVersion(maker) : undefined;
+  return maker.version !== thisEngine.version || isOtherBuild ? fullVersion(maker) : undefined;
 }

@@ -1,6 +1,8 @@
-// Runs the golden transcripts, the differential sessions and the YAML checks with the kubectl on the PATH. The options
-// are described in scripts/test-kubectl.mjs.
-import { writeFileSync } from 'node:fs';
+// node tests/conformance/kubectl/run.ts [OPTION…] [NAME…]: compares Kubeglass with the kubectl on the PATH (golden pages,
+// differential sessions and YAML). Each NAME selects the pages and sessions whose `suite/file` contains it.
+//   --pages DIR   run only the pages in this folder; one named pages-1.34 runs on that version, and needs its kubectl
+//   --quiet       print no progress and only the start of each diff
+//   --show        print the real kubectl's output for each command line of a session
 import { parseArgs } from 'node:util';
 import { type CheckResult, formatVerdict, judge, knownDifferences } from '../known-differences.ts';
 import { matches } from '../page-result.ts';
@@ -12,7 +14,6 @@ import '../../../src/simulation/cluster/preload.ts';
 const { values: options, positionals: words } = parseArgs({
   options: {
     pages: { type: 'string' },
-    json: { type: 'string' },
     quiet: { type: 'boolean', default: false },
     show: { type: 'boolean', default: false },
     worker: { type: 'boolean', default: false },
@@ -65,10 +66,7 @@ async function run(): Promise<Totals> {
 
 if (options.worker) await serveJobs(options.show);
 else {
-  const totals = await run();
-  const { passed, failed, skipped } = totals;
-  // With --json, the caller prints the totals.
-  if (options.json !== undefined) writeFileSync(options.json, JSON.stringify(totals));
-  else console.log(`${passed} passed, ${failed} failed${skipped > 0 ? `, ${skipped} skipped` : ''}`);
+  const { passed, failed, skipped } = await run();
+  console.log(`${passed} passed, ${failed} failed${skipped > 0 ? `, ${skipped} skipped` : ''}`);
   process.exitCode = failed > 0 ? 1 : 0;
 }

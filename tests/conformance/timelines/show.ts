@@ -1,4 +1,4 @@
-// Prints the simulated timeline of a case: node scripts/run-ts.mjs tests/conformance/timelines/show.ts FILE
+// Prints the simulated timeline of a case: node tests/conformance/timelines/show.ts FILE
 import { readFileSync } from 'node:fs';
 import type { TimelineCase } from './case.ts';
 import { runInPhase } from './phases.ts';

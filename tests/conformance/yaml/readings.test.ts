@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { readByUs, recorded } from './readings.ts';
 
-// To record again with a real kubectl: `node scripts/run-ts.mjs tests/conformance/yaml/run.ts --record`.
+// To record again with a real kubectl: `node tests/conformance/yaml/run.ts --record`.
 test('YAML is read and refused as kubectl reads and refuses it, word for word', () => {
   const readings = recorded();
   expect(readings.length).toBeGreaterThan(900);

@@ -6,9 +6,9 @@ import type { IncomingMessage } from 'node:http';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
-import { pathToFileURL } from 'node:url';
 import { inflateRawSync } from 'node:zlib';
 import { WebSocket } from 'ws';
+import { bundle } from '../../../../scripts/bundle.ts';
 import type { HostMessage } from '../../../protocol/index.ts';
 import type { ServerUsage } from './benchmark-server.ts';
 import type { Figure } from '../../../../tests/bench/table.ts';
@@ -208,13 +208,7 @@ async function servedClass(program: string, flags: readonly string[]): Promise<F
 async function withServer(benchmark: typeof servedClass): Promise<Figure[]> {
   const folder = mkdtempSync(join(tmpdir(), 'kubeglass-bench-'));
   try {
-    // A static import would put the bundler in this bundle.
-    const { bundle } = (await import(
-      /* @vite-ignore */ pathToFileURL('scripts/run-ts.mjs').href
-    )) as typeof import('../../../../scripts/run-ts.mjs');
-    const program = await bundle('src/features/classroom/tests/benchmark-server.ts', {
-      outDir: join(folder, 'server'),
-    });
+    const program = await bundle('src/features/classroom/tests/benchmark-server.ts', join(folder, 'server'));
     return await benchmark(program, ['--data', join(folder, 'data')]);
   } finally {
     rmSync(folder, { recursive: true, force: true });

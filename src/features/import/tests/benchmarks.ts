@@ -54,7 +54,7 @@ function importing(): Figure[] {
 }
 
 function verdict(): Figure {
-  const words = ['--import', '@oxc-node/core/register', 'src/features/import/tests/bench-verdict.ts'];
+  const words = ['src/features/import/tests/bench-verdict.ts'];
   const value = Number(execFileSync(process.execPath, words, { encoding: 'utf8' }).trim().split('\n').at(-1));
   return { name: 'from pasting ten objects to the verdict, median of five', value, unit: 'ms', target: '≤ 3,000' };
 }

@@ -5,7 +5,7 @@ import type { Figure } from '../../../../tests/bench/table.ts';
 const LONG_WAITS = ['scale-out', 'requests-limits', 'node-dies', 'brain-stops', 'outage-cronjob', 'outage-neighbor'];
 
 function waits(name: string, target: string, ...what: string[]): Figure[] {
-  const words = ['--import', '@oxc-node/core/register', 'src/features/lesson/tests/bench-waits.ts', ...what];
+  const words = ['src/features/lesson/tests/bench-waits.ts', ...what];
   const line = execFileSync(process.execPath, words, { encoding: 'utf8' }).trim().split('\n').at(-1)!;
   const times = Object.entries(JSON.parse(line) as Record<string, number>).sort(([, a], [, b]) => a - b);
   const [step, slowestMs] = times.at(-1)!;

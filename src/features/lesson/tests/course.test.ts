@@ -5,7 +5,7 @@ import { isSolvedByButtons } from '../logic/goal.ts';
 import { conditionFields, isScored, isTask } from '../logic/lesson.ts';
 import { examplePath, lessonAt, lessonFrom, lessonPaths, webLesson } from '../../../../tests/harness/lessons.ts';
 
-// The `lessons` stage of the gate plays these lessons.
+// solutions.test.ts plays these lessons.
 const lessons = lessonPaths.map(lessonAt);
 const challenges = lessons.filter(({ isChallenge }) => isChallenge);
 const course = lessons.filter(({ isChallenge, id }) => !isChallenge && id !== 'first-visit');

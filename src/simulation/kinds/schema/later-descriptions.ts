@@ -1,6 +1,6 @@
 import type { KubernetesVersion } from '../../versions/index.ts';
 import type { ByField } from './descriptions.ts';
-import later from './generated/later-descriptions.json';
+import later from './generated/later-descriptions.json' with { type: 'json' };
 
 /** By version, the documentation that it adds or changes. */
 export const changes: Partial<

@@ -1,4 +1,4 @@
-// What released links call the steps of the built-in lessons. tests/released/step-links.test.ts checks both tables.
+// What released links call the steps of the built-in lessons. tests/released/step-links.quick.test.ts checks both tables.
 
 /**
  * By lesson, the IDs of the steps that the numbers 1, 2, 3… name in a link. Don't change a row when you edit its lesson.

@@ -17,9 +17,8 @@ function temporaryFolder(): string {
 test('the storyboard command plays a lesson to its end, and replaces only its own files', async () => {
   const folder = temporaryFolder();
   for (const name of ['frame-99.png', 'mine.png']) writeFileSync(join(folder, name), '');
-  const script = ['--import', '@oxc-node/core/register', 'scripts/lesson-storyboard/main.ts'];
   const args = ['pod-dies', '--size', '1024x768', '--no-build', '--out', folder];
-  const { stdout } = await promisify(execFile)(process.execPath, [...script, ...args]);
+  const { stdout } = await promisify(execFile)(process.execPath, ['scripts/lesson-storyboard/main.ts', ...args]);
   expect(stdout).toMatch(
     /Step 1 \(predict-delete\): What does[^]*: Solved\n.*\(summary\): Summary\n.*: Lesson complete\n/,
   );

@@ -22,7 +22,7 @@ test('the embed code in the Share dialog follows the chosen lesson, size, langua
   await pick('Language', '한국어');
   await pick('Theme', /dark/i);
   await click('checkbox', 'Timeline');
-  // tests/browser/embed.long.test.ts puts this code in a page.
+  // tests/browser/embed.slow.test.ts puts this code in a page.
   expect(html.value).toBe(
     embedSnippet(location.href, { lesson: 'pod-dies' }, '레플리카셋과 자가 치유', {
       form: 'iframe',

@@ -7,7 +7,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, afterEach, beforeAll, expect, test } from 'vitest';
 import { WebSocket } from 'ws';
-import { bundle } from '../../scripts/run-ts.mjs';
+import { bundle } from '../../scripts/bundle.ts';
 import { VIEWER_PATH } from '../../src/hosts/node/viewers/handler.ts';
 import type { HostMessage, SessionFile } from '../../src/protocol/index.ts';
 import { CRASH, HANG } from '../harness/hang.ts';
@@ -19,7 +19,7 @@ const children: ChildProcess[] = [];
 let program = '';
 
 beforeAll(async () => {
-  program = await bundle('tests/harness/hanging-server.ts', { outDir: join(folder, 'server') });
+  program = await bundle('tests/harness/hanging-server.ts', join(folder, 'server'));
 });
 afterEach(() => children.splice(0).forEach((child) => child.kill('SIGKILL')));
 afterAll(() => rmSync(folder, { recursive: true, force: true }));

@@ -3,14 +3,14 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { bundle } from '../../scripts/run-ts.mjs';
+import { bundle } from '../../scripts/bundle.ts';
 import { lazyScenarios } from './lazy-scenarios.ts';
 import { digest } from './scenarios.ts';
 
 const outDir = mkdtempSync(join(tmpdir(), 'kubeglass-lazy-'));
 let script: string;
 beforeAll(async () => {
-  script = await bundle('tests/determinism/print-lazy.ts', { outDir });
+  script = await bundle('tests/determinism/print-lazy.ts', outDir);
 });
 afterAll(() => rmSync(outDir, { recursive: true, force: true }));
 

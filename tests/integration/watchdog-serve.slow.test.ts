@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { WebSocket } from 'ws';
-import { bundle } from '../../scripts/run-ts.mjs';
+import { bundle } from '../../scripts/bundle.ts';
 import { VIEWER_PATH } from '../../src/hosts/node/viewers/handler.ts';
 import { freshSession, type HostMessage, type SessionFile } from '../../src/protocol/index.ts';
 import { EXHAUST_MEMORY, HANG } from '../harness/hang.ts';
@@ -61,7 +61,7 @@ async function openViewer(withToken: boolean) {
 }
 
 beforeAll(async () => {
-  const file = await bundle('tests/harness/hanging-server.ts', { outDir: join(folder, 'server') });
+  const file = await bundle('tests/harness/hanging-server.ts', join(folder, 'server'));
   const scenario = join(folder, 'session.json');
   writeFileSync(scenario, JSON.stringify(hangingSession));
   const options = ['--headless', '--port', '0', '--token', TOKEN, '--scenario', scenario];
