@@ -3,11 +3,11 @@
 // the documentation says of each, come from the package kubernetes-models, whose types are made from OpenAPI with its enums. Which
 // zeros say nothing comes from the Go structures that a kubectl binary carries.
 // Run it by hand after changing one of them: node scripts/generate-schemas.mjs PATH-OF-KUBECTL
-import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import ts from 'typescript';
+import { readDeclarations } from './declaration-file.ts';
 import { goStructsOf } from './go-structs.mjs';
 import { additions, earlierEnumWords, kinds, laterEnumValues, scalars } from './schema-additions.mjs';
 
@@ -38,21 +38,16 @@ function fileOf(path) {
 }
 
 function readTypes(path) {
-  const source = ts.createSourceFile(
-    path,
-    readFileSync(join(types, `${path}.d.ts`), 'utf8'),
-    ts.ScriptTarget.Latest,
-    true,
-  );
+  const { statements, textOf, docOf } = readDeclarations(join(types, `${path}.d.ts`));
   const declarations = new Map();
   const imports = new Map();
-  for (const statement of source.statements) {
-    if (ts.isInterfaceDeclaration(statement)) declarations.set(statement.name.text, statement);
-    if (!ts.isImportDeclaration(statement)) continue;
-    const from = join(dirname(path), statement.moduleSpecifier.text);
-    for (const element of statement.importClause.namedBindings.elements) imports.set(element.name.text, from);
+  for (const statement of statements) {
+    if (statement.type === 'TSInterfaceDeclaration') declarations.set(statement.id.name, statement);
+    if (statement.type !== 'ImportDeclaration') continue;
+    const from = join(dirname(path), statement.source.value);
+    for (const { local } of statement.specifiers) imports.set(local.name, from);
   }
-  return { declarations, imports };
+  return { declarations, imports, textOf, docOf };
 }
 
 const structures = new Map();
@@ -72,18 +67,18 @@ function nameOf(path, name) {
 }
 
 function visit(path, name) {
-  const { declarations, imports } = fileOf(path);
+  const { declarations, imports, docOf } = fileOf(path);
   if (imports.has(name)) return visit(imports.get(name), name);
   const full = nameOf(path, name);
   if (structures.has(full)) return full;
   const fields = new Map();
   const structure = { description: docOf(declarations.get(name)), fields, enums: enumsOf(path, name) };
   structures.set(full, structure);
-  for (const member of declarations.get(name).members) {
-    const field = member.name.text ?? member.name.getText();
+  for (const member of declarations.get(name).body.body) {
+    const field = member.key.name ?? member.key.value;
     fields.set(field, {
-      type: typeOf(path, full, field, member.type),
-      required: member.questionToken === undefined,
+      type: typeOf(path, full, field, member.typeAnnotation.typeAnnotation),
+      required: !member.optional,
       description: docOf(member),
     });
   }
@@ -113,30 +108,25 @@ function enumsOf(path, name) {
   const file = join(models, groups[group] ?? group, version, `${name}.d.ts`);
   const enums = new Map();
   if (!existsSync(file)) return enums;
-  const source = ts.createSourceFile(file, readFileSync(file, 'utf8'), ts.ScriptTarget.Latest, true);
-  const declaration = source.statements.find(
-    (statement) => ts.isInterfaceDeclaration(statement) && statement.name.text === `I${name}`,
-  );
-  for (const member of declaration?.members ?? []) {
-    if (member.name.text === 'apiVersion' || member.name.text === 'kind') continue;
-    const item = ts.isTypeReferenceNode(member.type) ? member.type.typeArguments?.[0] : member.type;
-    const options = item === undefined ? [] : ts.isUnionTypeNode(item) ? item.types : [item];
-    if (
-      options.length === 0 ||
-      !options.every((option) => ts.isLiteralTypeNode(option) && ts.isStringLiteral(option.literal))
-    )
-      continue;
-    const values = [...new Set(options.map((option) => option.literal.text))]
+  const { statements, docOf } = readDeclarations(file);
+  const declaration = statements.find(({ type, id }) => type === 'TSInterfaceDeclaration' && id.name === `I${name}`);
+  for (const member of declaration?.body.body ?? []) {
+    const [field, node] = [member.key.name ?? member.key.value, member.typeAnnotation.typeAnnotation];
+    if (field === 'apiVersion' || field === 'kind') continue;
+    const item = node.type === 'TSTypeReference' ? node.typeArguments?.params[0] : node;
+    const options = item === undefined ? [] : item.type === 'TSUnionType' ? item.types : [item];
+    if (options.length === 0 || !options.every(({ literal }) => typeof literal?.value === 'string')) continue;
+    const values = [...new Set(options.map(({ literal }) => literal.value))]
       .filter((value) => !laterEnumValues.includes(value))
       .sort();
-    enums.set(member.name.text, { values, words: wordsOf(member) });
+    enums.set(field, { values, words: wordsOf(docOf(member)) });
   }
   return enums;
 }
 
 /** The paragraph about the values, without those of later versions. */
-function wordsOf(member) {
-  const [, words] = /\n\n(Possible enum values:\n[\s\S]*)$/.exec(docOf(member)) ?? [];
+function wordsOf(doc) {
+  const [, words] = /\n\n(Possible enum values:\n[\s\S]*)$/.exec(doc) ?? [];
   const known = words
     ?.split('\n')
     .filter((line) => !laterEnumValues.some((value) => line.includes(`"${value}"`)))
@@ -168,24 +158,20 @@ function visitAdded(name) {
 function typeOf(path, struct, field, node) {
   const named = scalars[`${struct}.${field}`];
   if (named !== undefined) return named;
-  if (ts.isTypeReferenceNode(node)) {
-    const name = node.typeName.getText();
-    if (name === 'Array') return `[${typeOf(path, struct, field, node.typeArguments[0])}`;
+  const { textOf } = fileOf(path);
+  if (node.type === 'TSTypeReference') {
+    const name = textOf(node.typeName);
+    if (name === 'Array') return `[${typeOf(path, struct, field, node.typeArguments.params[0])}`;
     return special[name] ?? `@${visit(path, name)}`;
   }
-  if (ts.isTypeLiteralNode(node)) return `{${typeOf(path, struct, field, node.members[0].type)}`;
-  if (ts.isArrayTypeNode(node)) return `[${typeOf(path, struct, field, node.elementType)}`;
-  if (ts.isUnionTypeNode(node)) return 'x';
-  if (node.kind === ts.SyntaxKind.NumberKeyword) return scalars[field] ?? 'i';
-  if (node.kind === ts.SyntaxKind.BooleanKeyword) return 'b';
-  if (node.kind === ts.SyntaxKind.StringKeyword || ts.isLiteralTypeNode(node)) return 's';
-  throw new Error(`${struct}.${field}: ${node.getText()}`);
-}
-
-function docOf(node) {
-  const [doc] = node.jsDoc ?? [];
-  const text = typeof doc?.comment === 'string' ? doc.comment : (doc?.comment ?? []).map((part) => part.text).join('');
-  return text.trim();
+  if (node.type === 'TSTypeLiteral')
+    return `{${typeOf(path, struct, field, node.members[0].typeAnnotation.typeAnnotation)}`;
+  if (node.type === 'TSArrayType') return `[${typeOf(path, struct, field, node.elementType)}`;
+  if (node.type === 'TSUnionType') return 'x';
+  if (node.type === 'TSNumberKeyword') return scalars[field] ?? 'i';
+  if (node.type === 'TSBooleanKeyword') return 'b';
+  if (node.type === 'TSStringKeyword' || node.type === 'TSLiteralType') return 's';
+  throw new Error(`${struct}.${field}: ${textOf(node)}`);
 }
 
 /** The names of a struct's fields whose zero JSON leaves out, with those of what Go embeds. */

@@ -1,6 +1,8 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { type Api, type ApiField, type ApiStruct, docOf, parse, ts, unpack } from './pulumi-types.ts';
+import type { ESTree } from 'vite';
+import { readDeclarations } from '../declaration-file.ts';
+import { type Api, type ApiField, type ApiStruct, unpack } from './pulumi-types.ts';
 
 const words = (text: string): string => text.replace(/[^a-z0-9]/gi, '');
 
@@ -21,9 +23,13 @@ export function between(older: Api, newer: Api, client: string): Api {
     const file = [`${capital(group)}${capital(version)}${name}`, `${capital(version)}${name}`]
       .map((model) => join(models, `${model}.d.ts`))
       .find((path) => existsSync(path));
-    const model = file === undefined ? undefined : parse(file).statements.find(ts.isClassDeclaration);
+    if (file === undefined) continue;
+    const { statements, textOf, docOf } = readDeclarations(file);
+    const model = statements.find((node): node is ESTree.Class => node.type === 'ClassDeclaration');
     if (!model) continue;
-    const members = new Map(model.members.map((member) => [words(member.name?.getText() ?? ''), member]));
+    const members = new Map(
+      model.body.body.map((member) => ['key' in member ? words(textOf(member.key)) : '', member]),
+    );
     const fields = [...struct.fields].flatMap(([field, known]): [string, ApiField][] => {
       const [member, before] = [members.get(words(field)), older.get(full)?.fields.get(field)];
       if (!member) return before ? [[field, before]] : [];

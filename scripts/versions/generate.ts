@@ -1,5 +1,5 @@
 // Writes what each Kubernetes version after v1.32 changes in the API's schemas:
-//   node scripts/run-ts.mjs scripts/versions/generate.ts
+//   node scripts/versions/generate.ts
 // It downloads the packages below with npm. CONTRIBUTING.md explains how to add a version.
 import { readFileSync, writeFileSync } from 'node:fs';
 import { rootStructs, structures } from '../../src/simulation/kinds/schema/generated/structures.ts';

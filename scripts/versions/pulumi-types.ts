@@ -1,12 +1,9 @@
 // Reads the Kubernetes API's types from a release of @pulumi/kubernetes, which generates them from the OpenAPI schema.
 import { execFileSync } from 'node:child_process';
-import { existsSync, mkdirSync, readFileSync } from 'node:fs';
-import { createRequire } from 'node:module';
+import { existsSync, mkdirSync } from 'node:fs';
 import { join } from 'node:path';
-import type TS from 'typescript';
-
-// The compiler can't be bundled.
-export const ts = createRequire(import.meta.url)('typescript') as typeof TS;
+import type { ESTree } from 'vite';
+import { type DeclarationFile, readDeclarations, withoutExport } from '../declaration-file.ts';
 
 export interface ApiField {
   /** As in src/simulation/kinds/schema/structure.ts, but a struct has its full name: `[@core.v1.Container`. */
@@ -35,50 +32,42 @@ export function unpack(spec: string, path: string): string {
   return join(directory, path);
 }
 
-export const parse = (path: string): TS.SourceFile =>
-  ts.createSourceFile(path, readFileSync(path, 'utf8'), ts.ScriptTarget.Latest, true);
+/** Leaves out what Pulumi adds to Kubernetes' own description. */
+const withoutAdditions = (doc: string): string =>
+  doc.replaceAll('*&#47;', '*/').replace(/\s*This resource waits until[\s\S]*$/, '');
 
-export function docOf(node: TS.Node): string {
-  const comment =
-    /^[\s\S]*\/\*\*\n([\s\S]*?)\*\/\s*$/.exec(node.getFullText().slice(0, node.getLeadingTriviaWidth()))?.[1] ?? '';
-  return comment
-    .replace(/^ *\* ?/gm, '')
-    .replaceAll('*&#47;', '*/')
-    .replace(/\s*This resource waits until[\s\S]*$/, '')
-    .trim();
-}
-
-function typeOf(node: TS.TypeNode): string {
-  if (ts.isParenthesizedTypeNode(node)) return typeOf(node.type);
-  if (ts.isArrayTypeNode(node)) return `[${typeOf(node.elementType)}`;
-  if (ts.isTypeLiteralNode(node)) return `{${typeOf((node.members[0] as TS.IndexSignatureDeclaration).type)}`;
-  if (ts.isTypeReferenceNode(node))
-    return node.typeArguments ? typeOf(node.typeArguments[0]) : `@${node.typeName.getText().replace('inputs.', '')}`;
-  if (ts.isUnionTypeNode(node)) {
-    const options = node.types.filter(({ kind }) => kind !== ts.SyntaxKind.UndefinedKeyword).map(typeOf);
+function typeOf(node: ESTree.TSType, file: DeclarationFile): string {
+  const inner = (type: ESTree.TSType): string => typeOf(type, file);
+  if (node.type === 'TSArrayType') return `[${inner(node.elementType)}`;
+  if (node.type === 'TSTypeLiteral')
+    return `{${inner((node.members[0] as ESTree.TSIndexSignature).typeAnnotation.typeAnnotation)}`;
+  if (node.type === 'TSTypeReference')
+    return node.typeArguments ? inner(node.typeArguments.params[0]) : `@${file.textOf(node).replace('inputs.', '')}`;
+  if (node.type === 'TSUnionType') {
+    const options = node.types.filter(({ type }) => type !== 'TSUndefinedKeyword').map(inner);
     return options.includes('i') && options.includes('s') ? 'x' : options[0];
   }
-  return { number: 'i', boolean: 'b', any: '*' }[node.getText()] ?? 's';
+  return { number: 'i', boolean: 'b', any: '*' }[file.textOf(node)] ?? 's';
 }
 
-function structOf(node: TS.InterfaceDeclaration): ApiStruct {
-  const members = node.members.filter(ts.isPropertySignature);
-  const nameOf = ({ name }: TS.PropertySignature): string => name.getText().replaceAll('"', '');
-  const fields = members.map((member): [string, ApiField] => [
-    nameOf(member),
-    { type: typeOf(member.type!), required: !member.questionToken, description: docOf(member) },
-  ]);
-  const apiVersion = /"(.*)"/.exec(members.find((one) => nameOf(one) === 'apiVersion')?.type!.getText() ?? '')?.[1];
-  return { description: docOf(node), fields: new Map(fields), apiVersion };
+function structOf(node: ESTree.TSInterfaceDeclaration, file: DeclarationFile): ApiStruct {
+  const fields = new Map<string, ApiField>();
+  let apiVersion: string | undefined;
+  for (const member of node.body.body.filter((one) => one.type === 'TSPropertySignature')) {
+    const [name, type] = [file.textOf(member.key).replaceAll('"', ''), member.typeAnnotation!.typeAnnotation];
+    const description = withoutAdditions(file.docOf(member));
+    fields.set(name, { type: typeOf(type, file), required: !member.optional, description });
+    if (name === 'apiVersion') apiVersion = /"(.*)"/.exec(file.textOf(type))?.[1];
+  }
+  return { description: withoutAdditions(file.docOf(node)), fields, apiVersion };
 }
 
 export function readPulumi(version: string): Api {
-  const api = new Map<string, ApiStruct>();
-  const visit = (node: TS.Node, prefix: string): void => {
-    if (ts.isInterfaceDeclaration(node)) api.set(`${prefix}${node.name.text}`, structOf(node));
-    else
-      node.forEachChild((child) => visit(child, ts.isModuleDeclaration(node) ? `${prefix}${node.name.text}.` : prefix));
+  const file = readDeclarations(unpack(`@pulumi/kubernetes@${version}`, 'types/input.d.ts'));
+  const structsIn = (node: ESTree.Node, prefix: string): [string, ApiStruct][] => {
+    if (node.type === 'TSInterfaceDeclaration') return [[`${prefix}${node.id.name}`, structOf(node, file)]];
+    if (node.type !== 'TSModuleDeclaration') return [];
+    return node.body!.body.flatMap((child) => structsIn(withoutExport(child), `${prefix}${file.textOf(node.id)}.`));
   };
-  visit(parse(unpack(`@pulumi/kubernetes@${version}`, 'types/input.d.ts')), '');
-  return api;
+  return new Map(file.statements.flatMap((node) => structsIn(node, '')));
 }

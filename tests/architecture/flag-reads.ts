@@ -1,7 +1,9 @@
 // Finds the flags that a kubectl command reads, by following the top-level declarations that its code refers to.
 import { readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import ts from 'typescript';
+import { type ESTree, parseSync } from 'vite';
+
+type Node = ESTree.Node;
 
 interface Declaration {
   /** The flags whose values it uses. A flag that it only validates isn't among them. */
@@ -15,59 +17,65 @@ interface Declaration {
 }
 
 /** `changed` is missing, because it doesn't read the value. */
-const READERS = /^(text|bool|int|list|durationUs)$/;
+const READERS = /(flags|given)\s*\??\.(text|bool|int|list|durationUs)$/;
 const DECLARERS = /^(text|texts|strings|bool|int|duration|optional)$/;
 
-const isFailure = (node: ts.Node): boolean => /^(\{\s*)?(return )?(fail|usage)\(/.test(node.getText());
+/** What the parser's nodes don't say themselves. */
+const tree = new WeakMap<Node, { parent: Node | undefined; children: Node[]; text: string }>();
+const parentOf = (node: Node): Node => tree.get(node)!.parent!;
+const childrenOf = (node: Node): Node[] => tree.get(node)!.children;
+const textOf = (node: Node): string => tree.get(node)!.text;
 
-function referencesTo(name: ts.Identifier): ts.Node[] {
-  const found: ts.Node[] = [];
-  const visit = (node: ts.Node): void => {
-    if (ts.isIdentifier(node) && node.text === name.text && node.pos >= name.parent.end) found.push(node);
-    ts.forEachChild(node, visit);
-  };
-  visit(ts.findAncestor(name, ts.isBlock) ?? name.getSourceFile());
-  return found;
+function addToTree(node: Node, source: string, parent?: Node): void {
+  const children = Object.values(node)
+    .flat()
+    .filter((value): value is Node => typeof value?.type === 'string');
+  tree.set(node, { parent, children, text: source.slice(node.start, node.end) });
+  for (const child of children) addToTree(child, source, node);
+}
+
+const isFailure = (node: Node): boolean => /^(\{\s*)?(return )?(fail|usage)\(/.test(textOf(node));
+const isString = (node: Node): node is ESTree.StringLiteral =>
+  node.type === 'Literal' && typeof node.value === 'string';
+const blockOf = (node: Node): Node => (/^(BlockStatement|Program)$/.test(node.type) ? node : blockOf(parentOf(node)));
+
+function referencesTo(name: string, declarator: Node, node = blockOf(declarator)): Node[] {
+  if (node.type === 'Identifier' && node.name === name && node.start >= declarator.end) return [node];
+  return childrenOf(node).flatMap((child) => referencesTo(name, declarator, child));
 }
 
 /** Whether a value ends up only in an error message, in the condition for one, or in a check whose result is dropped. */
-function isOnlyValidated(node: ts.Node): boolean {
-  const { parent } = node;
-  if (ts.isCallExpression(parent) && isFailure(parent)) return true;
-  if (ts.isIfStatement(parent)) return !parent.elseStatement && isFailure(parent.thenStatement);
-  if (ts.isExpressionStatement(parent)) return /^(flags\.|(check|parse|validate)\w*\(|\w+Of\()/.test(node.getText());
-  if (ts.isVariableDeclaration(parent) && ts.isIdentifier(parent.name))
-    return referencesTo(parent.name).every(isOnlyValidated);
+function isOnlyValidated(node: Node): boolean {
+  const parent = parentOf(node);
+  if (parent.type === 'CallExpression' && isFailure(parent)) return true;
+  if (parent.type === 'IfStatement') return !parent.alternate && isFailure(parent.consequent);
+  if (parent.type === 'ExpressionStatement') return /^(flags\.|(check|parse|validate)\w*\(|\w+Of\()/.test(textOf(node));
+  if (parent.type === 'VariableDeclarator' && parent.id.type === 'Identifier')
+    return referencesTo(parent.id.name, parent).every(isOnlyValidated);
   // A request has an effect even if only its failure is looked at.
-  if (ts.isYieldExpression(parent) || ts.isStatement(parent) || ts.isFunctionLike(parent)) return false;
-  return !ts.isSourceFile(parent) && isOnlyValidated(parent);
+  return !/Yield|Statement|Declaration|Function/.test(parent.type) && isOnlyValidated(parent);
 }
 
-function declarationOf(root: ts.Node, file: string): Declaration {
+function declarationOf(root: Node, file: string): Declaration {
   const found: Declaration = { reads: [], uses: [], strings: [] };
-  const visit = (node: ts.Node): void => {
-    if (ts.isLiteralTypeNode(node)) return;
-    if (ts.isPropertyAssignment(node) && node.name.getText() === 'flags') return;
+  const visit = (node: Node): void => {
+    if (node.type === 'TSLiteralType' || (node.type === 'Property' && textOf(node).startsWith('flags:'))) return;
     // A command's named subcommands don't read its flags.
-    if (ts.isIdentifier(node) && node.parent.parent?.getText().startsWith('subcommands:')) return;
-    if (ts.isCallExpression(node)) {
-      const [callee, [first]] = [node.expression, node.arguments];
-      if (ts.isIdentifier(callee) && DECLARERS.test(callee.text)) return;
-      if (
-        first &&
-        ts.isPropertyAccessExpression(callee) &&
-        READERS.test(callee.name.text) &&
-        /(flags|given)$/.test(callee.expression.getText())
-      ) {
+    if (node.type === 'Identifier' && textOf(parentOf(parentOf(node))).startsWith('subcommands:')) return;
+    if (node.type === 'CallExpression') {
+      const [callee, [first]] = [textOf(node.callee), node.arguments];
+      if (DECLARERS.test(callee)) return;
+      if (first && READERS.test(callee)) {
         if (isOnlyValidated(node)) return;
-        if (ts.isStringLiteral(first)) found.reads.push(first.text);
-        else if (ts.isTemplateExpression(first)) found.reads.push(`${first.head.text}*`);
+        if (isString(first)) found.reads.push(first.value);
+        else if (first.type === 'TemplateLiteral' && first.expressions.length > 0)
+          found.reads.push(`${first.quasis[0].value.cooked}*`);
         else found.readsByVariable = true;
       }
     }
-    if (ts.isStringLiteral(node)) found.strings.push(node.text);
-    if (ts.isIdentifier(node)) found.uses.push(`${file}#${node.text}`);
-    ts.forEachChild(node, visit);
+    if (isString(node)) found.strings.push(node.value);
+    if (node.type === 'Identifier') found.uses.push(`${file}#${node.name}`);
+    childrenOf(node).forEach(visit);
   };
   visit(root);
   return found;
@@ -79,22 +87,25 @@ export function declarationsIn(
   read = (file: string): string => readFileSync(file, 'utf8'),
 ): Map<string, Declaration> {
   const all = new Map<string, Declaration>();
-  for (const file of files)
-    for (const statement of ts.createSourceFile(file, read(file), ts.ScriptTarget.Latest, true).statements) {
-      const bindings = ts.isImportDeclaration(statement) && statement.importClause?.namedBindings;
-      if (bindings && ts.isNamedImports(bindings)) {
-        const from = join(dirname(file), (statement.moduleSpecifier as ts.StringLiteral).text);
-        for (const { name, propertyName = name } of bindings.elements)
-          all.set(`${file}#${name.text}`, { reads: [], strings: [], uses: [`${from}#${propertyName.text}`] });
-      }
-      const isNamed = ts.isFunctionDeclaration(statement) || ts.isClassDeclaration(statement);
-      for (const one of ts.isVariableStatement(statement)
-        ? statement.declarationList.declarations
-        : isNamed
-          ? [statement]
-          : [])
-        all.set(`${file}#${one.name!.getText()}`, declarationOf(one, file));
-    }
+  const add = (node: Node, file: string): void => {
+    if (node.type === 'ImportSpecifier') {
+      const from = join(dirname(file), (parentOf(node) as ESTree.ImportDeclaration).source.value);
+      all.set(`${file}#${node.local.name}`, { reads: [], strings: [], uses: [`${from}#${textOf(node.imported)}`] });
+    } else if (
+      node.type === 'VariableDeclarator' ||
+      node.type === 'FunctionDeclaration' ||
+      node.type === 'ClassDeclaration'
+    )
+      all.set(`${file}#${node.id?.type === 'Identifier' ? node.id.name : textOf(node.id!)}`, declarationOf(node, file));
+    else if (/^(Program|(Import|ExportNamed|Variable)Declaration)$/.test(node.type))
+      for (const child of childrenOf(node)) add(child, file);
+  };
+  for (const file of files) {
+    const source = read(file);
+    const { program } = parseSync(file, source);
+    addToTree(program, source);
+    add(program, file);
+  }
   return all;
 }
 
