@@ -2,7 +2,14 @@
 import { holdsCredential } from '../protocol/commands/credentials.ts';
 import { mayContainSecret } from '../protocol/commands/secret-commands.ts';
 import { differenceLines } from '../protocol/sessions/differences.ts';
-import { parseCommand, parseFaultCommand, type SessionFile, unknownFields } from '../protocol/index.ts';
+import {
+  type FaultCommand,
+  type FaultType,
+  parseCommand,
+  parseFaultCommand,
+  type SessionFile,
+  unknownFields,
+} from '../protocol/index.ts';
 import { packText } from '../protocol/text/packed-text.ts';
 import { MAX_US } from '../protocol/validation/schema.ts';
 import { SECOND_US } from '../protocol/time.ts';
@@ -51,6 +58,14 @@ function run(cluster: HeadlessCluster, script: unknown, options: api.RunOptions 
   const { stdout = '', stderr = '' } = cluster.finish(call, SECOND_US) ?? {};
   return { stdout, stderr: `${stderr}kubeglass: interrupted after ${timeout} of virtual time\n`, exitCode: TIMED_OUT };
 }
+
+type Difference<A, B> = Exclude<A, B> | Exclude<B, A>;
+type None<Names extends never> = Names;
+/** A type error here names a fault or an option that only one of api.ts and the protocol has. */
+export type FaultDifferences = [
+  None<Difference<api.Fault, FaultType>>,
+  None<Difference<keyof api.FaultOptions | 'type' | 'fault' | 'target', keyof FaultCommand>>,
+];
 
 function inject(cluster: HeadlessCluster, fault: api.Fault, target: unknown, options: api.FaultOptions = {}): void {
   const parsed = parseFaultCommand({ ...options, type: fault, target });

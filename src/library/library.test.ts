@@ -1,7 +1,6 @@
-import { expect, expectTypeOf, test } from 'vitest';
-import { type FaultCommand, type FaultType, shop } from '../protocol/index.ts';
+import { expect, test } from 'vitest';
+import { shop } from '../protocol/index.ts';
 import { unpackText } from '../protocol/text/packed-text.ts';
-import type { Fault, FaultOptions } from './api.ts';
 import { createCluster } from './index.ts';
 
 const PODS = `kubectl get pods -o jsonpath='{range .items[*]}{.spec.nodeName} {.metadata.deletionTimestamp}{"\\n"}{end}'`;
@@ -104,11 +103,6 @@ test('invalid arguments are rejected by name', async () => {
   expect(() => cluster.link('example.com')).toThrow('page: must be a URL');
   expect(cluster.session().commands).toEqual([]);
   await expect(cluster.fault('power-off', 'node-9')).rejects.toThrow('node-9');
-});
-
-test('the published types list the same faults and options as the protocol', () => {
-  expectTypeOf<Fault>().toEqualTypeOf<FaultType>();
-  expectTypeOf<keyof FaultOptions>().toEqualTypeOf<Exclude<keyof FaultCommand, 'type' | 'fault' | 'target'>>();
 });
 
 test.each([

@@ -42,6 +42,11 @@ function recordFor(table: TableName, key: string, value: number): TableRecord {
   }
 }
 
+test('the random changes cover every table', () => {
+  const covered = tables.filter((table) => recordFor(table, 'key', 1) !== undefined);
+  expect(covered.toSorted()).toEqual(Object.keys(emptyTables()).toSorted());
+});
+
 function pod(name: string, nodeName: string, version: number): ObjectRecord {
   const ownerReferences =
     version % 2 === 0

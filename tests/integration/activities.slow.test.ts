@@ -12,6 +12,9 @@ import { openReplay } from '../../src/features/homework/page/replay.ts';
 import { startHomework } from '../../src/features/homework/page/work.ts';
 import '../harness/features.ts';
 import { Student } from '../../src/features/homework/tests/student.ts';
+import { tasksOf } from '../../src/features/lesson/logic/index.ts';
+import { openReview } from '../../src/features/lesson/page/graded/review.ts';
+import gradedSource from '../../src/features/lesson/tests/graded-example.md?raw';
 import { enterLesson } from '../../src/features/lesson/page/open/activity.ts';
 import { loadLesson } from '../../src/features/lesson/page/course/load.ts';
 import { addOwnLesson } from '../../src/features/lesson/page/course/own-lessons.ts';
@@ -24,6 +27,7 @@ import { readyStories } from '../../src/features/story/page/ready.ts';
 import { startReadyStory } from '../../src/features/story/page/start-ready.ts';
 import type { FailureOutcome } from '../../src/features/drill/logic/types.ts';
 import { freshSession } from '../../src/protocol/index.ts';
+import { InProcessWorker, runWorkers } from '../harness/app/worker.ts';
 import { FakeBrowser, FakePage, fakeStorage } from '../harness/fake-browser.ts';
 import { lessonFrom, webLesson } from '../harness/lessons.ts';
 import { connectConcurrently } from '../harness/tab.ts';
@@ -59,11 +63,22 @@ async function showNodeFailure(store: Store, target = 'node-1'): Promise<void> {
   await whenLoaded(store);
 }
 
-/** What each feature's button calls. */
+async function reviewTask(store: Store): Promise<void> {
+  Object.assign(store.options, { openWorker: () => new InProcessWorker(new URL('file:///worker.ts')) });
+  const lesson = lessonFrom(gradedSource);
+  const back = { label: () => 'Back', run: () => undefined };
+  const timer = setInterval(runWorkers, 5);
+  await openReview({ lesson, back, work: {}, answers: {}, scores: {} }, tasksOf(lesson)[0]!).finally(() =>
+    clearInterval(timer),
+  );
+}
+
+/** What each feature's button calls. tests/architecture/activities.test.ts checks that no kind is missing. */
 const starts: Record<Kind, (store: Store) => unknown> = {
   lesson: () => enterLesson(addOwnLesson(web.id, { source })),
   homework: () => startHomework(web, { source, translation: '' }, 'Ada'),
   'hand-in': () => openReplay(web, { id: 1, source: 'grace.json', name: 'Grace', handIn }),
+  'task-review': reviewTask,
   story: () => startReadyStory(readyStories[0]!),
   recall: () => startRound('scale-up'),
   review: () => startReview(['nine-steps/request']),
@@ -94,7 +109,7 @@ class Visit {
   private async play({ kind, lesson: key }: Activity): Promise<void> {
     this.stopPlayer?.();
     this.player = this.stopPlayer = undefined;
-    const lesson = key !== undefined && kind !== 'hand-in' && (await loadLesson(key));
+    const lesson = key !== undefined && kind !== 'hand-in' && kind !== 'task-review' && (await loadLesson(key));
     if (!lesson || this.store.activity.current.lesson !== key) return;
     this.player = new Player(this.store, lesson);
     this.player.state.subscribe(({ left }) => left && this.store.activity.endLesson());

@@ -1,4 +1,4 @@
-// Every kind of saved work, with the checks that each has to pass. A new key in WORK_KEYS doesn't compile without a case.
+// Every kind of saved work, with the checks that each has to pass.
 import { act, screen, within } from '@testing-library/react';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { draft as manifestDraft } from '../../src/app/panels/manifest/draft.ts';
@@ -13,7 +13,7 @@ import { navigate, store } from '../../src/app/state/index.ts';
 import { createServerFeed } from '../../src/app/state/activities/server-feed.ts';
 import { memorySessions } from '../../src/app/state/session/index.ts';
 import { createSettings } from '../../src/app/state/storage/settings.ts';
-import type { WORK_KEYS } from '../../src/app/state/storage/storage-keys.ts';
+import { WORK_KEYS } from '../../src/app/state/storage/storage-keys.ts';
 import { unsavedWork } from '../../src/app/state/storage/stored-work.ts';
 import { keepServedWork } from '../../src/features/classroom/page/served-work.ts';
 import { homeworkKey } from '../../src/features/homework/page/kept-homework.ts';
@@ -167,6 +167,10 @@ const warnings = () =>
     .notices.getState()
     .notices.filter(({ unsaved }) => unsaved);
 const backUp = async (saved = store().session.saved): Promise<string> => JSON.stringify(await createBackup(saved));
+
+test('every key in WORK_KEYS has a case', () => {
+  expect(Object.keys(items).toSorted()).toEqual(WORK_KEYS.toSorted());
+});
 
 describe.each(Object.entries(items))('%s', (name, item) => {
   test('survives a stale tab, a full storage and a restore', async () => {

@@ -1,4 +1,6 @@
 // What is on the screen, and the checks that hold for any of it.
+import { expect } from 'vitest';
+import { status } from '../../src/app/i18n/en/status.ts';
 import { translate } from '../../src/app/i18n/index.ts';
 import { store } from '../../src/app/state/index.ts';
 import { Finding } from './finding.ts';
@@ -15,8 +17,11 @@ export interface Screen {
 const partOf = (selector: string): string => [...document.querySelectorAll(selector)].map(textOf).join('\n');
 
 /** The guide's status. Null while the guide shows something else, such as a lesson. */
-export const statusElement = (): Element | null =>
-  document.querySelector(`.guide__document[aria-label="${translate('status')('label')}"]`);
+export function statusElement(): Element | null {
+  // With a renamed key, no status would ever be found, and so none would be checked.
+  expect(status).toHaveProperty('label');
+  return document.querySelector(`.guide__document[aria-label="${translate('status')('label')}"]`);
+}
 
 export const readScreen = (): Screen => ({
   page: partOf('body'),

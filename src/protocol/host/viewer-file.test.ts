@@ -21,6 +21,16 @@ const questions: { readonly [About in Question['about']]: Extract<Question, { re
   hash: { about: 'hash' },
 };
 
+test('every kind of question has an example', () => {
+  const parsed = parseViewerMessage({ type: 'ask', id: 1, question: { about: 'unknown' } });
+  const accepted = parsed.ok ? [] : parsed.refusal.limit!.split(', ');
+  expect(
+    Object.values(questions)
+      .map(({ about }) => about)
+      .toSorted(),
+  ).toEqual(accepted.toSorted());
+});
+
 test.each(Object.values(questions))('whoever looks at a served cluster may ask about $about', (question) => {
   const message = { type: 'ask', id: 1, question };
   expect(parseViewerMessage(message)).toEqual({ ok: true, value: message });

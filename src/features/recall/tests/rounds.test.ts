@@ -65,6 +65,10 @@ const EXPECTED: Record<RoundId, readonly string[]> = {
 
 const UNWRITTEN = /\{\{|undefined|NaN|\([가를는와으]\)|\b(step|blocked|roles|idle|picks|remarks|arguable)\.\w/;
 
+test('every round has its expected steps', () => {
+  expect(Object.keys(EXPECTED).toSorted()).toEqual(ROUND_IDS.toSorted());
+});
+
 describe.each(ROUND_IDS)('%s', (id) => {
   test.each(SEEDS)('is played with right, concurrent and wrong picks, with the seed %d', async (seed) => {
     const chain = await play({ id, seed });

@@ -330,8 +330,12 @@ function outputsUnder(revision: number, on: keyof typeof topologies = 'shared'):
   return results.get(key)!;
 }
 
-describe.each(Object.entries(removedInRevision))('%s', (name, removedIn) => {
-  const { works, on } = examples[name as keyof Leniency];
+test('every revision switch has an example', () => {
+  expect(Object.keys(examples).toSorted()).toEqual(Object.keys(removedInRevision).toSorted());
+});
+
+describe.each(Object.entries(examples))('%s', (name, { works, on }) => {
+  const removedIn = removedInRevision[name as keyof Leniency];
   test(`applies before revision ${removedIn}`, () =>
     expect(outputsUnder(removedIn - 1, on).get(name)).toContain(works));
   test('is gone from then on', () => expect(outputsUnder(removedIn, on).get(name)).not.toContain(works));

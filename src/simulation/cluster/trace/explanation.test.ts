@@ -105,6 +105,7 @@ describe('the trace for chrome://tracing', () => {
       f: ['ts', 'cat', 'id', 'bp'],
     };
     const read = JSON.parse(JSON.stringify(events())) as TraceEvent[];
+    expect(new Set(read.map(({ ph }) => ph))).toEqual(new Set(Object.keys(needed)));
     expect(
       read.filter(
         (event) =>
