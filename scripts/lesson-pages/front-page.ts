@@ -29,7 +29,7 @@ export function frontPageBody(
   function card(entry: CourseLesson): string {
     const text = textIn(entry, language);
     const path = pathOf(text.language, entry.lesson.id);
-    const cover = entry.lesson.isChallenge ? undefined : coverOf(path);
+    const cover = coverOf(path);
     const picture = cover === undefined ? '' : tag('img', { src: root + path + cover, alt: '', loading: 'lazy' });
     return `<li>${picture}<h3>${link(root + path, text.title)}</h3><p>${escapeHtml(descriptionOf(entry, text))}</p></li>`;
   }

@@ -9,7 +9,8 @@ export interface Page {
   readonly languages: readonly LessonLanguage[];
   readonly title: string;
   readonly description: string;
-  readonly picture?: Uint8Array | undefined;
+  /** A PNG file for link previews. A page without one gets the site's. */
+  readonly preview?: Uint8Array | undefined;
   /** An SVG file for the index. */
   readonly cover?: string | undefined;
   /** HTML. */

@@ -9,13 +9,9 @@ import { frontPageBody, inReadingOrder, partOf } from './front-page.ts';
 import { markdownHtml } from './html.ts';
 import { escapeHtml, link, tag } from './tags.ts';
 import type { Page } from './page.ts';
-import { PICTURE_SIZE, pictureName, type Pictures } from './pictures.ts';
-import { stillsName, type Recording } from './recording.ts';
+import { coverOf, type Previews, type Recording } from './recording.ts';
 import { termsHtml } from './terms.ts';
 import { texts } from './texts.ts';
-
-export { readAnswers } from './answer-pages.ts';
-export { readCourse } from './course.ts';
 
 const POLICY =
   "default-src 'none'; script-src 'self'; frame-src 'self'; font-src 'self'; style-src 'self'; img-src 'self' data:; base-uri 'none'; form-action 'none'";
@@ -29,23 +25,23 @@ const COVER = 'cover.svg';
 export function lessonPageFiles(
   lessons: readonly CourseLesson[],
   siteUrl: string | undefined,
-  pictures: Pictures,
   recordings: ReadonlyMap<string, Recording> = new Map(),
   answers: Answers = { topics: [], scenarios: [] },
+  previews: Previews = new Map(),
 ): Map<string, string | Uint8Array> {
   const course = inReadingOrder(lessons);
   const files = new Map<string, string | Uint8Array>();
   const articles = course.flatMap((entry, at) =>
-    entry.texts.map((text) => lessonPage(entry, text, course[at + 1], pictures, recordings.get(entry.lesson.id))),
+    entry.texts.map((text) => lessonPage(entry, text, course[at + 1], previews, recordings.get(entry.lesson.id))),
   );
-  for (const { language, id, picture, cover } of articles) {
-    if (picture) files.set(pathOf(language, id) + PREVIEW, picture);
+  for (const { language, id, preview, cover } of articles) {
+    if (preview) files.set(pathOf(language, id) + PREVIEW, preview);
     if (cover) files.set(pathOf(language, id) + COVER, cover);
   }
-  const coverOf = (path: string): string | undefined => [COVER, PREVIEW].find((name) => files.has(path + name));
+  const coverIn = (path: string): string | undefined => (files.has(path + COVER) ? COVER : undefined);
   const indexes = LANGUAGES.map((language): Page => {
     const { courseTitle: title, courseSummary: description } = texts[language];
-    const body = frontPageBody(course, language, coverOf);
+    const body = frontPageBody(course, language, coverIn);
     return { id: undefined, language, languages: LANGUAGES, title, description, body };
   });
   const pages = [...indexes, ...articles, ...answerPages(answers, course, recordings)];
@@ -60,7 +56,7 @@ function lessonPage(
   entry: CourseLesson,
   text: LessonText,
   following: CourseLesson | undefined,
-  pictures: Pictures,
+  previews: Previews,
   recording: Recording | undefined,
 ): Page {
   const { lesson, article } = entry;
@@ -70,8 +66,6 @@ function lessonPage(
   const root = rootFrom(pathOf(language, id));
   const context = { root, language, values: recording?.steps.at(-1)?.values ?? placeholdersOf(lesson) };
   const hasPlaceholders = !recording && !isChallenge && placeholdersIn(JSON.stringify(text.steps)).length > 0;
-  const picture = pictures.get(pictureName(id, language));
-  const size = { width: String(PICTURE_SIZE.width), height: String(PICTURE_SIZE.height) };
   const part = link(`${root}${pathOf(language)}#${partOf(entry)}`, t.chapters[partOf(entry)] ?? partOf(entry));
   const start = link(root + appPath(language, id), isChallenge ? t.startChallenge : t.startLesson, {
     class: 'button start',
@@ -84,12 +78,11 @@ function lessonPage(
     `<h1>${escapeHtml(title)}</h1>`,
     `<p class="lead">${article ? markdownHtml(article.lead[language], context) : escapeHtml(summary)}</p>`,
     hasPlaceholders ? `<p class="soft">${t.placeholders}</p>` : '',
-    picture && !recording ? tag('img', { class: 'preview', src: PREVIEW, alt: t.picture(title), ...size }) : '',
     termsHtml(steps, language),
     steps,
     `<p class="onward">${start} ${onward}</p>`,
   ].join('\n');
-  const still = recording?.stills[stillsName(Object.keys(article?.figures ?? {})[0] ?? '', language)]?.wide;
+  const still = coverOf(article, recording, language);
   const languages = entry.texts.map((one) => one.language);
   return {
     id,
@@ -97,14 +90,14 @@ function lessonPage(
     languages,
     title,
     description: descriptionOf(entry, text),
-    picture,
+    preview: previews.get(pathOf(language, id)),
     cover: still && coverFile(still),
     body,
   };
 }
 
 function renderHead(
-  { id, language, languages, title, description, picture }: Page,
+  { id, language, languages, title, description, preview }: Page,
   siteUrl: string | undefined,
 ): string {
   const path = pathOf(language, id);
@@ -126,7 +119,7 @@ function renderHead(
     `<title>${escapeHtml(title)} | Kubeglass</title>`,
     tag('meta', { name: 'description', content: description }),
     ...Object.entries(openGraph).map(([name, content]) => tag('meta', { property: `og:${name}`, content })),
-    ...previewTags(siteUrl, path, picture !== undefined).map((attributes) => tag('meta', attributes)),
+    ...previewTags(siteUrl, path, preview !== undefined).map((attributes) => tag('meta', attributes)),
     ...(siteUrl === undefined ? [] : [tag('link', { rel: 'canonical', href: siteUrl + path })]),
     ...languages.map((other) => alternate(other, other)),
     alternate('x-default', languages[0]!),

@@ -2,7 +2,6 @@ import { JSDOM } from 'jsdom';
 import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
-import { PNG } from 'pngjs';
 import { build } from 'vite';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { placeholdersIn } from '../../src/features/lesson/logic/values.ts';
@@ -93,7 +92,7 @@ async function buildSite(siteUrl = '', moreFiles: Record<string, string> = {}) {
   const files = readdirSync(dist, { recursive: true, encoding: 'utf8' }).filter((path) => path.includes('.'));
   const read = (path: string): string => readFileSync(join(dist, path), 'utf8');
   const open = (path: string): Document => new JSDOM(read(`${path}index.html`), { url: SITE + path }).window.document;
-  return { files: files.sort(), read, open, picture: (path: string) => PNG.sync.read(readFileSync(join(dist, path))) };
+  return { files: files.sort(), read, open };
 }
 
 const meta = (page: Document, name: string) =>
@@ -183,7 +182,7 @@ test('a recording gives an article its names, its output and its stills', () => 
   const still = { svg, caption: '', steps: ['2. A <pod> starts'], text: ['node-1'], isWhole: true, stageHeight: 400 };
   const steps = course[0]!.lesson.steps.map(({ id }) => ({ id, values, commands }));
   const recording = { steps, stills: { 'replaced.ko': { wide: still, narrow: still } } };
-  const files = lessonPageFiles(course, undefined, new Map(), new Map([['pod-dies', recording]]));
+  const files = lessonPageFiles(course, undefined, new Map([['pod-dies', recording]]));
   const page = new JSDOM(String(files.get('ko/lessons/pod-dies/index.html'))).window.document;
   expect(page.body.textContent).toContain('shop-abc11을 삭제');
   expect([...page.querySelectorAll('.output')].map(({ textContent }) => textContent)).toEqual(['<deleted>']);
@@ -202,25 +201,26 @@ test('without a site address, there is no absolute URL and no preview image', as
   expect(files.filter((path) => /https?:|og:image|og:url|canonical/.test(read(path)))).toEqual([]);
 });
 
-test('with a site address, the app and the pages have absolute URLs and pictures, and there is a sitemap', async () => {
-  const { read, open, picture } = await buildSite(SITE.slice(0, -1));
+test("with a site address, the app and the pages have absolute URLs and the site's picture, and there is a sitemap", async () => {
+  const { files, read, open } = await buildSite(SITE.slice(0, -1));
   const paths = ['', 'lessons/', 'ko/lessons/', 'lessons/pods/', 'ko/lessons/pods/', 'lessons/repair/'];
   expect(paths.map((path) => meta(open(path), 'og:url'))).toEqual(paths.map((path) => SITE + path));
-  // The lesson about pods can't be played, since its cluster has none, so it keeps the general preview.
-  const own = `${SITE}lessons/repair/preview.png`;
-  expect(paths.map((path) => meta(open(path), 'og:image'))).toEqual([
-    ...Array<string>(5).fill(`${SITE}preview.png`),
-    own,
-  ]);
-  expect(open('lessons/repair/').querySelector('img')!.src).toBe(own);
-  const { width, height, data } = picture('lessons/repair/preview.png');
-  expect([width, height]).toEqual([1200, 630]);
-  expect(new Set(data).size).toBeGreaterThan(100);
+  expect(paths.map((path) => meta(open(path), 'og:image'))).toEqual(paths.map(() => `${SITE}preview.png`));
+  expect(files.filter((path) => path.endsWith('.png') || read(path).includes('<img'))).toEqual([]);
   expect(read('lessons/pods/index.html')).toContain(`hreflang="ko" href="${SITE}ko/lessons/pods/"`);
   const sitemap = new JSDOM(read('sitemap.xml'), { contentType: 'text/xml' }).window.document;
   expect([...sitemap.querySelectorAll('loc')].map(({ textContent }) => textContent)).toEqual(
     paths.map((path) => SITE + path),
   );
+});
+
+test("only a page with a preview of its own points to one, and all others get the site's", () => {
+  const course = readCourse(join(import.meta.dirname, '../../lessons'));
+  const png = new Uint8Array([1]);
+  const files = lessonPageFiles(course, SITE, undefined, undefined, new Map([['ko/lessons/pod-dies/', png]]));
+  const images = [...files.values()].flatMap((html) => /"og:image" content="(.*?)"/.exec(String(html))?.[1] ?? []);
+  expect(images.filter((url) => url !== `${SITE}preview.png`)).toEqual([`${SITE}ko/lessons/pod-dies/preview.png`]);
+  expect(files.get('ko/lessons/pod-dies/preview.png')).toBe(png);
 });
 
 test('a bad address, a mistake in a lesson or a repeated ID fails the build', async () => {
@@ -233,21 +233,21 @@ test('a bad address, a mistake in a lesson or a repeated ID fails the build', as
 });
 
 test("a step's figure shows its start, so it comes before the step's command", () => {
-  const files = lessonPageFiles(readCourse(join(import.meta.dirname, '../../lessons')), SITE, new Map());
+  const files = lessonPageFiles(readCourse(join(import.meta.dirname, '../../lessons')), SITE);
   expect(files.get('lessons/deployment/index.html')).toMatch(
     /step=undo&.*kubectl rollout undo deployment.*step=trigger&/s,
   );
 });
 
 test('a solution that includes a fault is explained, but not shown in part', () => {
-  const files = lessonPageFiles(readCourse(join(import.meta.dirname, '../../lessons')), SITE, new Map());
+  const files = lessonPageFiles(readCourse(join(import.meta.dirname, '../../lessons')), SITE);
   expect(files.get('lessons/the-house/index.html')).not.toContain('--replicas=6');
   expect(files.get('lessons/the-house/index.html')).toContain('The controller manager still creates pods');
 });
 
 test('every built-in lesson has a small page without unfilled values', () => {
   const course = readCourse(join(import.meta.dirname, '../../lessons'));
-  const files = lessonPageFiles(course, SITE, new Map());
+  const files = lessonPageFiles(course, SITE);
   expect(files.has('ko/lessons/pod-dies/index.html')).toBe(true);
   expect([...files].filter(([, html]) => placeholdersIn(String(html)).length > 0).map(([path]) => path)).toEqual([]);
   expect(Math.max(...[...files.values()].map((html) => Buffer.byteLength(html)))).toBeLessThan(30_000);

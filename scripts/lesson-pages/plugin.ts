@@ -1,9 +1,10 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { runnerImport, transformWithOxc, type Plugin } from 'vite';
+import { transformWithOxc, type Plugin } from 'vite';
 import { previewTags } from './addresses.ts';
-import type * as Pages from './pages.ts';
-import { drawPictures } from './pictures.ts';
+import { readAnswers } from './answer-pages.ts';
+import { readCourse } from './course.ts';
+import { lessonPageFiles } from './pages.ts';
 import { parseSiteUrl } from './site-url.ts';
 import { fontCss, themeCss } from './theme.ts';
 
@@ -14,15 +15,10 @@ export function lessonPages(): Plugin {
   return {
     name: 'kubeglass:lesson-pages',
     apply: 'build',
-    async configResolved({ root }) {
+    configResolved({ root }) {
       siteUrl = parseSiteUrl(process.env['KUBEGLASS_SITE_URL']);
-      // The lesson reader imports package.json in a way that Vite doesn't accept in a configuration file.
-      const { module } = await runnerImport<typeof Pages>(join(import.meta.dirname, 'pages.ts'));
-      const folder = join(root, 'lessons');
-      const course = module.readCourse(folder);
-      // Drawing plays every lesson, which is too slow for a build that isn't published.
-      const pictures = siteUrl === undefined ? new Map() : drawPictures(folder);
-      files = module.lessonPageFiles(course, siteUrl, pictures, new Map(), module.readAnswers(join(root, 'answers')));
+      const course = readCourse(join(root, 'lessons'));
+      files = lessonPageFiles(course, siteUrl, new Map(), readAnswers(join(root, 'answers')));
     },
     async generateBundle(_options, bundle) {
       const script = join(import.meta.dirname, 'live.ts');

@@ -1,18 +1,18 @@
-// npm run build:site [-- ID…]: builds dist/, then gives its articles their stills and the names and numbers of a run.
+// npm run build:site [-- ID…]: builds dist/, then gives its articles their stills, link previews, names and numbers.
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { dirname, join } from 'node:path';
+import type { Browser } from 'playwright-core';
 import { serveFolder } from '../../src/hosts/node/static-server.ts';
 import { launchBrowser } from '../../tests/browser/shared-browser.ts';
 import { dist, ensureBuilt, filesUnder, hashFiles } from '../fresh-build.mjs';
-import { pathOf, PREVIEW } from '../lesson-pages/addresses.ts';
 import { picturedSteps, readAnswers } from '../lesson-pages/answer-pages.ts';
-import { readCourse, type CourseLesson } from '../lesson-pages/course.ts';
+import { readCourse } from '../lesson-pages/course.ts';
 import { lessonPageFiles } from '../lesson-pages/pages.ts';
-import { pictureName, type Pictures } from '../lesson-pages/pictures.ts';
 import type { Recording } from '../lesson-pages/recording.ts';
 import { parseSiteUrl } from '../lesson-pages/site-url.ts';
 import { root } from '../setup.mjs';
+import { takePreviews } from './previews.ts';
 import { record, type Shoot } from './record.ts';
 
 const CACHE = join(root, 'node_modules', '.cache', 'kubeglass', 'site');
@@ -33,30 +33,19 @@ function write(path: string, content: string | Uint8Array): void {
 }
 
 /** Records lessons into the cache, a few at a time. */
-async function recordAll(entries: readonly Shoot[]): Promise<void> {
-  const browser = await launchBrowser();
-  const server = await serveFolder(dist, { basePath: '/' });
+async function recordAll(browser: Browser, address: string, entries: readonly Shoot[]): Promise<void> {
   const waiting = [...entries];
   async function work(): Promise<void> {
     for (let entry = waiting.shift(); entry; entry = waiting.shift()) {
       const { id } = entry.lesson;
       console.log(`site: playing ${id} (${entries.length - waiting.length} of ${entries.length})`);
-      const recording = await record(browser, `http://127.0.0.1:${server.port}/`, entry).catch((error: Error) => {
+      const recording = await record(browser, address, entry).catch((error: Error) => {
         throw new Error(`${id}: ${error.message}`);
       });
       write(cacheFileOf(entry), JSON.stringify(recording));
     }
   }
-  const workers = Array.from({ length: Math.min(MAX_PAGES, availableParallelism()) }, work);
-  await Promise.all(workers).finally(() => Promise.all([browser.close(), server.close()]));
-}
-
-/** The link previews that the build has drawn. */
-function builtPreviews(course: readonly CourseLesson[]): Pictures {
-  const previews = course.flatMap(({ lesson: { id }, texts }) =>
-    texts.map(({ language }) => [pictureName(id, language), join(dist, pathOf(language, id), PREVIEW)] as const),
-  );
-  return new Map(previews.filter(([, path]) => existsSync(path)).map(([name, path]) => [name, readFileSync(path)]));
+  await Promise.all(Array.from({ length: Math.min(MAX_PAGES, availableParallelism()) }, work));
 }
 
 async function main(ids: readonly string[]): Promise<void> {
@@ -69,13 +58,18 @@ async function main(ids: readonly string[]): Promise<void> {
   const unknown = ids.find((id) => !articles.some(({ lesson }) => lesson.id === id));
   if (unknown) throw new Error(`there is no article "${unknown}". Usage: npm run build:site [-- ID…]`);
   ensureBuilt();
+  await using resources = new AsyncDisposableStack();
+  const browser = resources.use(await launchBrowser());
+  const { port } = resources.adopt(await serveFolder(dist), (server) => server.close());
+  const address = `http://127.0.0.1:${port}/`;
   const isCached = (entry: Shoot): boolean => existsSync(cacheFileOf(entry));
   const missing = articles.filter((entry) => !isCached(entry) && (ids.length === 0 || ids.includes(entry.lesson.id)));
-  if (missing.length > 0) await recordAll(missing);
+  await recordAll(browser, address, missing);
   const read = (entry: Shoot): Recording => JSON.parse(readFileSync(cacheFileOf(entry), 'utf8')) as Recording;
   const recordings = new Map(articles.filter(isCached).map((entry) => [entry.lesson.id, read(entry)]));
   const siteUrl = parseSiteUrl(process.env['KUBEGLASS_SITE_URL']);
-  for (const [path, content] of lessonPageFiles(course, siteUrl, builtPreviews(course), recordings, answers))
+  const previews = siteUrl === undefined ? undefined : await takePreviews(browser, address, course, recordings);
+  for (const [path, content] of lessonPageFiles(course, siteUrl, recordings, answers, previews))
     write(join(dist, path), content);
   console.log(`site: ${recordings.size} of ${articles.length} articles and scenarios in dist/ have their stills`);
 }

@@ -167,7 +167,7 @@ const assigned = new WeakMap<
 >();
 
 /** The colors for the moment that a world shows. The result changes only when a version needs a color. */
-export function colorsOf(world: World): Colors {
+function colorsOf(world: World): Colors {
   const pods = world.byResource.keys('pods');
   const known = assigned.get(world);
   if (known?.pods === pods) return known.colors;

@@ -1,4 +1,4 @@
-// The parts of a drawing that are SVG both in the page and in the lessons' link previews.
+// The parts of a drawing that are SVG. Boxes, text and pods are HTML.
 import type { CSSProperties, ReactNode } from 'react';
 import { cssColor, cssHue, cssTint, type Colors } from '../../kit/look/workload-colors.ts';
 import type { LineItem, Paint, ShapeItem, Style } from './model.ts';
@@ -14,7 +14,7 @@ export function cssPaint(paint: Paint | undefined, colors: Colors, toCss = cssHu
   return kind ? (kind === 'tint' ? cssTint : toCss)(colors.get(version!)) : `var(--${paint})`;
 }
 
-export const svgStyle = ({ fill, stroke, strokeWidth, dashed, opacity }: Style, colors: Colors): CSSProperties => ({
+const svgStyle = ({ fill, stroke, strokeWidth, dashed, opacity }: Style, colors: Colors): CSSProperties => ({
   fill: cssPaint(fill, colors, cssColor) ?? 'none',
   stroke: cssPaint(stroke, colors),
   strokeWidth: strokeWidth ?? STROKE_WIDTH,

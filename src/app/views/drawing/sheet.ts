@@ -139,7 +139,7 @@ export function onSheet(draw: (sheet: Sheet, count: number) => void): Level['dra
   };
 }
 
-export const bottomOf = (item: Item): number =>
+const bottomOf = (item: Item): number =>
   item.kind === 'line' ? item.points.reduce((lowest, { y }) => Math.max(lowest, y), 0) : item.y + item.height;
 
 const topOf = (item: Item): number =>

@@ -1,5 +1,8 @@
+import { PNG } from 'pngjs';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { readCourse } from '../../../../../scripts/lesson-pages/course.ts';
+import type { Recording } from '../../../../../scripts/lesson-pages/recording.ts';
+import { takePreviews } from '../../../../../scripts/site/previews.ts';
 import { record } from '../../../../../scripts/site/record.ts';
 import { findings } from '../../../../../tests/browser/accessibility.ts';
 import { Kubeglass } from '../../../../../tests/browser/page.ts';
@@ -73,4 +76,35 @@ test('a recorded figure is clean, follows the theme, and has the names of its ru
     expect(svg).not.toMatch(/Capacity|Layers|Power on|React Flow|@font-face/);
   }
   expect(Number(/ width="(\d+)"/.exec(narrow.svg)![1])).toBeLessThan(390);
+}, 300_000);
+
+/** A recording whose cover is a black rectangle in each language: a wide one in English, and a tall one in Korean. */
+function rectangles(step: string): Recording {
+  const stills = Object.entries({ en: [290, 50], ko: [400, 1180] }).map(([language, [width, height]]) => {
+    const size = `width="${width}" height="${height}"`;
+    const svg = `<svg ${size} viewBox="0 0 ${width} ${height}"><rect ${size}/></svg>`;
+    const still = { svg, caption: '', steps: [], text: [], isWhole: true, stageHeight: 520 };
+    return [`${step}.${language}`, { wide: still, narrow: still }] as const;
+  });
+  return { steps: [], stills: Object.fromEntries(stills) };
+}
+
+/** A picture's size, the color of its first pixel, and the corners of its black rectangle. */
+function measure(file: Uint8Array): Record<string, unknown> {
+  const { width, height, data } = PNG.sync.read(Buffer.from(file));
+  const pointAt = (offset: number): number[] => [Math.floor(offset / 4) % width, Math.floor(offset / 4 / width)];
+  const [from, to] = [pointAt(data.indexOf(0)), pointAt(data.lastIndexOf(0))];
+  return { width, height, background: data.toString('hex', 0, 3), from, to };
+}
+
+test("a link preview is the article's cover in its language, whole and centered on the theme's background", async () => {
+  const course = readCourse('lessons');
+  const [cover] = Object.keys(course.find(({ lesson }) => lesson.id === 'node-dies')!.article!.figures);
+  const recordings = new Map([['node-dies', rectangles(cover!)]]);
+  const previews = await takePreviews(kubeglass.browser, kubeglass.address, course, recordings);
+  const frame = { width: 1200, height: 630, background: 'f5f7fa' };
+  expect([...previews].map(([path, file]) => [path, measure(file)])).toEqual([
+    ['lessons/node-dies/', { ...frame, from: [20, 215], to: [1179, 414] }],
+    ['ko/lessons/node-dies/', { ...frame, from: [500, 20], to: [699, 609] }],
+  ]);
 }, 300_000);
