@@ -16,7 +16,7 @@ const MINUTE_MS = 60_000;
 const inNode = { setupFiles: ['tests/harness/setup.ts', ...(isWatching ? ['src/simulation/cluster/preload.ts'] : [])] };
 const inJsdom = { environment: 'jsdom', setupFiles: [...inNode.setupFiles, 'tests/harness/component-setup.ts'] };
 /** The page keeps state in its modules, as it may until a reload, so each file gets a fresh process. */
-const asPage = { ...inJsdom, isolate: true };
+const asPage = { ...inJsdom, isolate: true, provide: { isIsolated: true } };
 /** These work in real time, and a page keeps two cores busy, so they run last, one at a time. */
 const alone = { maxWorkers: 1, sequence: { groupOrder: 1 } };
 const inBrowser = { ...alone, setupFiles: ['tests/browser/built-page.ts'], testTimeout: 1.5 * MINUTE_MS };
@@ -28,9 +28,9 @@ const browser = `${tests}/browser`;
 /** A file belongs to the first project that matches it. A name starts with the first command that runs the project. */
 const projects: [name: string, include: string[], options: TestUserConfig][] = [
   ['full:kubectl', ['tests/conformance/kubectl/real-kubectl.slow.test.ts'], { ...inNode, ...alone, ...unhurried }],
-  ['full:browser', [`${browser}/**/*.{slow,long}.test.ts`], inBrowser],
+  ['full:browser', [`${browser}/**/*.slow.test.ts`], inBrowser],
   ['full:page', ['{src,tests}/**/*.{slow.test,sweep}.tsx'], { ...asPage, ...unhurried }],
-  ['full:node', ['{src,scripts,tests}/**/*.{slow.test,long.test,sweep}.ts'], { ...inNode, ...unhurried }],
+  ['full:node', ['{src,scripts,tests}/**/*.{slow.test,sweep}.ts'], { ...inNode, ...unhurried }],
 
   ['quick:browser', [`${browser}/**/*.quick.test.ts`], inBrowser],
   // Projects start in the order of their names, so these long tests don't come after the many short unit tests.
@@ -38,12 +38,18 @@ const projects: [name: string, include: string[], options: TestUserConfig][] = [
   ['quick:integration', [`${tests}/**/*.quick.test.ts`, 'tests/architecture/*.test.ts'], inNode],
 
   ['gate:browser', [`${browser}/**/*.test.ts`], inBrowser],
-  ['gate:page', ['tests/page/*.test.tsx', 'src/**/*-page.test.tsx'], asPage],
+  ['gate:page', ['tests/page/*.test.tsx', '{src,tests}/**/*-page.test.tsx'], asPage],
   ['gate:component', ['{src,tests}/**/*.test.tsx'], { ...inJsdom, testTimeout: MINUTE_MS }],
   ['gate:integration', [`${tests}/**/*.test.ts`], inNode],
 
   ['quick:unit', ['{src,scripts}/**/*.test.ts'], inNode],
 ];
+
+declare module 'vitest' {
+  interface ProvidedContext {
+    isIsolated: boolean;
+  }
+}
 
 export default defineConfig({
   plugins: [...(isWatching ? [] : [simulationBundle]), lessonCatalog, hiddenChanges],
@@ -68,6 +74,8 @@ export default defineConfig({
       '--no-experimental-webstorage',
     ],
     fsModuleCache: true,
+    // The reporter lists each test that takes longer, and a cluster often takes a few seconds.
+    slowTestThreshold: 10_000,
     // All of the limits catch a hang. They don't measure speed.
     testTimeout: 3 * MINUTE_MS,
     hookTimeout: 3 * MINUTE_MS,

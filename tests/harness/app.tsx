@@ -7,7 +7,7 @@ import { act, configure, getConfig, waitFor } from '@testing-library/react';
 import { userEvent, type UserEvent } from '@testing-library/user-event';
 import { format } from 'node:util';
 import type { Root } from 'react-dom/client';
-import { expect, onTestFailed, onTestFinished, vi } from 'vitest';
+import { expect, inject, onTestFailed, onTestFinished, vi } from 'vitest';
 import type { ScriptCommand, Scripting, ScriptState } from '../../src/app/scripting.ts';
 import { store, type Language } from '../../src/app/state/index.ts';
 import { when } from '../../src/app/state/time/waiting.ts';
@@ -229,6 +229,9 @@ function collectErrors(errors: string[]): void {
 
 /** Opens the page, once per test. Use `reload` to open another link. */
 export async function openApp(options: AppOptions = {}): Promise<App> {
+  // Its changes to the window would outlast the file, and fail other tests.
+  if (!inject('isIsolated'))
+    throw new Error('A test that opens the page needs its own process. Name it *-page.test.tsx.');
   const { hash = '#start=empty', language = 'en', size = desktop, first = false } = options;
   await installBrowserApis(size, language, options.moves);
   const app = new App();
