@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { transformWithOxc, type Plugin } from 'vite';
+import { browserTargets } from '../browser-targets.ts';
 import { previewTags } from './addresses.ts';
 import { readAnswers } from './answer-pages.ts';
 import { readCourse } from './course.ts';
@@ -22,7 +23,8 @@ export function lessonPages(): Plugin {
     },
     async generateBundle(_options, bundle) {
       const script = join(import.meta.dirname, 'live.ts');
-      files.set('lessons/live.js', (await transformWithOxc(readFileSync(script, 'utf8'), script)).code);
+      const { code } = await transformWithOxc(readFileSync(script, 'utf8'), script, { target: browserTargets });
+      files.set('lessons/live.js', code);
       files.set('lessons/theme.css', fontCss(Object.keys(bundle)) + themeCss());
       for (const [fileName, source] of files) this.emitFile({ type: 'asset', fileName, source });
     },

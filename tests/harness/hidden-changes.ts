@@ -29,12 +29,17 @@ export function hiddenTests(changed: readonly string[]): string[] {
 /** Adds those tests to `--changed`. A test gets the changed files from `inject('changed')`, or else undefined. */
 export const hiddenChanges: Plugin = {
   name: 'kubeglass:hidden-changes',
-  async configureVitest({ vitest: { config, vcs }, project }) {
-    const { root, changed: changedSince } = config;
-    if (!changedSince) return;
-    const changed = (await vcs.findChangedFiles({ root, changedSince })).map((path) => posix.relative(root, path));
-    project.provide('changed', changed);
-    config.related = [...changed, ...hiddenTests(changed)].map((path) => posix.join(root, path));
+  configureVitest({ vitest, project }) {
+    // This hook runs for each project, but they share the search for changes.
+    if (project !== vitest.projects[0]) return;
+    const git = vitest.vcs;
+    vitest.vcs = {
+      async findChangedFiles(options) {
+        const changed = (await git.findChangedFiles(options)).map((path) => posix.relative(options.root, path));
+        vitest.provide('changed', changed);
+        return [...changed, ...hiddenTests(changed)].map((path) => posix.join(options.root, path));
+      },
+    };
   },
 };
 
