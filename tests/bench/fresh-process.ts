@@ -1,5 +1,6 @@
 import { execFileSync } from 'node:child_process';
 import { bundle } from '../../scripts/bundle.ts';
+import { lessonCatalog } from '../../scripts/lesson-catalog-plugin.ts';
 import { median } from './cpu.ts';
 import type { Figure } from './table.ts';
 
@@ -29,7 +30,8 @@ export async function reopen(): Promise<Figure[]> {
 
 /** Measures a tab's memory over time. See endurance-run.ts. */
 export async function endurance(minutes: number): Promise<Figure[]> {
-  return measure(await bundle('tests/bench/endurance-run.ts', OUT_DIR), { MINUTES: String(minutes) });
+  const program = await bundle('tests/bench/endurance-run.ts', OUT_DIR, [lessonCatalog]);
+  return measure(program, { MINUTES: String(minutes) });
 }
 
 /** Measures a rollout together with its JIT compilation. See cold-run.ts. */
