@@ -10,6 +10,7 @@ test.each([
   [`${scheduler}/plugins/registry.ts`, 'tests/determinism/determinism.quick.test.ts'],
   ['src/protocol/index.ts', transcripts],
   ['tests/transcripts/basics/partition.txt', transcripts],
+  ['src/features/lesson/feature.ts', 'src/features/lesson/tests/course.test.ts'],
   ['lessons/lecture.md', lessons],
   ['answers/scenarios/removed.md', lessons],
   ['README.md', 'tests/architecture/docs.test.ts'],

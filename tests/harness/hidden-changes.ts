@@ -10,11 +10,11 @@ const RULES: readonly [RegExp, string][] = [
   [/^(lessons|answers)\//, 'src/features/lesson/tests/{course,solutions}.test.ts'],
 ];
 
-/** The tests in the nearest folder that has any, such as those of a controller or of a transcript. */
+/** The tests in the nearest folder that has any, such as those of a controller, a feature or a transcript. */
 function testsNear(file: string): string[] {
   if (/\.test\.tsx?$/.test(file)) return [];
   for (let folder = posix.dirname(file); folder.includes('/'); folder = posix.dirname(folder)) {
-    const beside = globSync(`${folder}/*.test.{ts,tsx}`);
+    const beside = globSync(`${folder}/{,tests/}*.test.{ts,tsx}`);
     if (beside.length > 0) return beside;
   }
   return [];
