@@ -1,6 +1,5 @@
 import { execFileSync } from 'node:child_process';
 import { bundle } from '../../scripts/bundle.ts';
-import { lessonCatalog } from '../../scripts/lesson-catalog-plugin.ts';
 import { median } from './cpu.ts';
 import type { Figure } from './table.ts';
 
@@ -30,7 +29,7 @@ export async function reopen(): Promise<Figure[]> {
 
 /** Measures a tab's memory over time. See endurance-run.ts. */
 export async function endurance(minutes: number): Promise<Figure[]> {
-  const program = await bundle('tests/bench/endurance-run.ts', OUT_DIR, [lessonCatalog]);
+  const program = await bundle('tests/bench/endurance-run.ts', OUT_DIR);
   return measure(program, { MINUTES: String(minutes) });
 }
 

@@ -4,13 +4,11 @@ import { WorkerHost } from '../../src/hosts/worker/worker-host.ts';
 import { describeCommand } from '../../src/protocol/index.ts';
 import '../../src/simulation/cluster/preload.ts';
 
-// Not from the registry, because the descriptors need a DOM.
-const [loadSlidePlayer] = Object.values(
-  import.meta.glob<StoreOptions['loadSlidePlayer']>('../../src/features/*/page/load-player.ts', {
-    eager: true,
-    import: 'loadSlidePlayer',
-  }),
-);
+// Not from the registry, because the descriptors need a DOM. The player leads to every lesson, so its path is computed
+// as in features.ts.
+const [player] = Object.keys(import.meta.glob('../../src/features/*/page/load-player.ts'));
+const loadSlidePlayer: StoreOptions['loadSlidePlayer'] = async (store) =>
+  (await import(/* @vite-ignore */ player!)).loadSlidePlayer(store);
 
 /** The page's store and its simulation worker in one process, without a DOM. */
 export interface Tab {
