@@ -7,8 +7,9 @@ import '../../src/simulation/cluster/preload.ts';
 // Not from the registry, because the descriptors need a DOM. The player leads to every lesson, so its path is computed
 // as in features.ts.
 const [player] = Object.keys(import.meta.glob('../../src/features/*/page/load-player.ts'));
-const loadSlidePlayer: StoreOptions['loadSlidePlayer'] = async (store) =>
-  (await import(/* @vite-ignore */ player!)).loadSlidePlayer(store);
+const loadSlidePlayer: StoreOptions['loadSlidePlayer'] = player
+  ? async (store) => (await import(/* @vite-ignore */ player)).loadSlidePlayer(store)
+  : undefined;
 
 /** The page's store and its simulation worker in one process, without a DOM. */
 export interface Tab {
