@@ -22,27 +22,29 @@ const alone = { maxWorkers: 1, sequence: { groupOrder: 1 } };
 const inBrowser = { ...alone, setupFiles: ['tests/browser/built-page.ts'], testTimeout: 1.5 * MINUTE_MS };
 const unhurried = { testTimeout: 30 * MINUTE_MS };
 
+const anywhere = '{bin,scripts,src,tests}/**';
 const tests = '{,src/features/*/}tests';
-const browser = `${tests}/browser`;
 
-/** A file belongs to the first project that matches it. A name starts with the first command that runs the project. */
+/**
+ * A file belongs to the first project that matches it. A name starts with the first npm command that runs the project.
+ * Vitest starts projects in the order of their names, so `test/checks` is first.
+ */
 const projects: [name: string, include: string[], options: TestUserConfig][] = [
-  ['full:kubectl', ['tests/conformance/kubectl/real-kubectl.slow.test.ts'], { ...inNode, ...alone, ...unhurried }],
-  ['full:browser', [`${browser}/**/*.slow.test.ts`], inBrowser],
-  ['full:page', ['{src,tests}/**/*.{slow.test,sweep}.tsx'], { ...asPage, ...unhurried }],
-  ['full:node', ['{src,scripts,tests}/**/*.{slow.test,sweep}.ts'], { ...inNode, ...unhurried }],
+  ['test:full/kubectl', ['tests/conformance/kubectl/real-kubectl.slow.test.ts'], { ...inNode, ...alone, ...unhurried }],
+  ['test:full/browser', [`${tests}/browser/**/*.{slow.test,sweep}.ts`], inBrowser],
+  ['test:full/page', [`${anywhere}/*.{slow.test,sweep}.tsx`], { ...asPage, ...unhurried }],
+  ['test:full/node', [`${anywhere}/*.{slow.test,sweep}.ts`], { ...inNode, ...unhurried }],
 
-  ['quick:browser', [`${browser}/**/*.quick.test.ts`], inBrowser],
-  // Projects start in the order of their names, so these long tests don't come after the many short unit tests.
-  ['quick:tools', ['tests/tools/*.quick.test.ts'], unhurried],
-  ['quick:integration', [`${tests}/**/*.quick.test.ts`, 'tests/architecture/*.test.ts'], inNode],
+  ['test/browser', [`${tests}/browser/**/*.quick.test.ts`], inBrowser],
+  ['test/checks', ['tests/tools/*.quick.test.ts'], unhurried],
+  ['test/integration', [`${tests}/**/*.quick.test.ts`, 'tests/architecture/*.test.ts'], inNode],
 
-  ['gate:browser', [`${browser}/**/*.test.ts`], inBrowser],
-  ['gate:page', ['tests/page/*.test.tsx', '{src,tests}/**/*-page.test.tsx'], asPage],
-  ['gate:component', ['{src,tests}/**/*.test.tsx'], { ...inJsdom, testTimeout: MINUTE_MS }],
-  ['gate:integration', [`${tests}/**/*.test.ts`], inNode],
+  ['test:all/browser', [`${tests}/browser/**/*.test.ts`], inBrowser],
+  ['test:all/page', ['tests/page/**/*.test.tsx', `${anywhere}/*-page.test.tsx`], asPage],
+  ['test:all/component', [`${anywhere}/*.test.tsx`], { ...inJsdom, testTimeout: MINUTE_MS }],
+  ['test:all/integration', [`${tests}/**/*.test.ts`], inNode],
 
-  ['quick:unit', ['{src,scripts}/**/*.test.ts'], inNode],
+  ['test/unit', [`${anywhere}/*.test.ts`], inNode],
 ];
 
 declare module 'vitest' {
@@ -59,6 +61,7 @@ export default defineConfig({
       test: { name, include, exclude: projects.slice(0, index).flatMap(([, earlier]) => earlier), ...options },
     })),
     reporters: [...configDefaults.reporters, ...(isCi ? [noSkips] : [])],
+    silent: 'passed-only',
     // Child processes inherit this, so no server that a test starts saves a class in the user's data folder.
     env: { KUBEGLASS_DATA_HOME: join(tmpdir(), `kubeglass-tests-${process.pid}`) },
     // Test files share a worker's modules, so the simulation and the browser start once for each worker.

@@ -39,7 +39,7 @@ const inputs = [
 export function ensureBuilt() {
   const now = fingerprint();
   if (existsSync(join(dist, 'index.html')) && existsSync(stamp) && readFileSync(stamp, 'utf8') === now) return;
-  console.log('build: dist/ is missing or older than the sources; building');
+  process.stdout.write('build: dist/ is missing or older than the sources; building\n');
   // A test runner's NODE_ENV would put the development build of React into the page.
   const env = { ...process.env, NODE_ENV: 'production' };
   const vite = join(root, 'node_modules', 'vite', 'bin', 'vite.js');

@@ -14,7 +14,7 @@ export function playFiles(files: readonly string[], ...flags: string[]): void {
       const lines: string[] = [];
       const exitCode = runLessonCommand(['check', ...flags, file], (line) => lines.push(line));
       expect(exitCode, lines.join('\n')).toBe(0);
-      const remarks = lines.slice(1, -1);
-      if (remarks.length > 0) console.log(remarks.join('\n'));
+      // A passing test's console is hidden. The last line has only the totals.
+      if (lines.length > 2) process.stdout.write(`${lines.slice(0, -1).join('\n')}\n`);
     });
 }
