@@ -30,7 +30,7 @@ function differencesOf(object: KubeObject, nowUs: number): readonly (readonly st
     .map(({ name }) => [`${kind.resource}/${object.metadata.name}`, name, printed.get(name)!, shown.get(name) ?? '']);
 }
 
-/** Defines a test for each transcript in a folder. `npx vitest run -u tests/transcripts` rewrites their output. */
+/** Defines a test for each transcript in a folder. `npx vitest run tests/transcripts -u` rewrites their output. */
 export function testTranscripts(folder: string): void {
   const names = readdirSync(folder).filter((name) => name.endsWith('.txt'));
   test.each(names.sort())('%s', async (name) => {
