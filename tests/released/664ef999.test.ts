@@ -1,5 +1,4 @@
 import { expect, test } from 'vitest';
-import { decodeShareLink } from '../../src/app/state/session/share-link.ts';
 import { readInputs } from '../../src/features/homework/command/inputs.ts';
 import { gradeHandIn } from '../../src/features/homework/logic/grade.ts';
 import { csvOf } from '../../src/features/homework/logic/report.ts';
@@ -16,30 +15,19 @@ import { parseSessionFile, type SessionFile } from '../../src/protocol/index.ts'
 import { addStartupWrites } from '../harness/extra-writes.ts';
 import { lessonFrom } from '../harness/lessons.ts';
 import { openRun } from '../harness/session-run.ts';
-import { accepted, samplesOf } from './artefacts.ts';
+import { accepted, exitCodesOf, firstRowOf, linked, replay, samplesOf } from './artefacts.ts';
 
 const { released, jsonOf, textOf } = samplesOf('664ef999');
 const links = jsonOf<Readonly<Record<'lab' | 'app' | 'homework', string>>>('links.json');
 const backup = jsonOf<{ sessions: { name: string; session: unknown }[]; items: Record<string, string> }>('backup.json');
 
 const saved = (file: string): SessionFile => accepted(parseSessionFile(jsonOf(file)));
-/** The page reads `&replay` itself, before it decodes the session. */
-const linked = (link: string): SessionFile => accepted(decodeShareLink(new URL(link).hash.replace(/&replay$/, '')));
 const backedUp = (name: string): SessionFile =>
   accepted(parseSessionFile(backup.sessions.find((entry) => entry.name === name)!.session));
-const exitCodesOf = ({ commands }: SessionFile) => commands.map(({ exitCode }) => exitCode);
 
 function attemptStartingWith(start: string) {
   const [key, text] = Object.entries(backup.items).find(([one]) => one.startsWith(`kubeglass.graded:${start}`))!;
   return attemptAt(key, text)!;
-}
-
-/** Replays a session. Fails unless it has the release's rules, and each command ends with its recorded exit code. */
-function replay(session: SessionFile) {
-  expect(session.revision).toBe(6);
-  const run = openRun(session);
-  expect(exitCodesOf(run.cluster.session)).toEqual(exitCodesOf(session));
-  return run;
 }
 
 const CURL_STATUS = "curl -s -o /dev/null -w '%{http_code}'";
@@ -55,7 +43,7 @@ function expectLabToRun({ shell }: ReturnType<typeof openRun>): void {
 }
 
 test("the lab's link has its files, its addon and its behaviors", () => {
-  const run = replay(linked(links.lab));
+  const run = replay(linked(links.lab), 6);
   expect(run.shell('cat course/README.txt')).toBe('Apply week1/app.yaml. 첫째 주\n');
   expect(run.shell('kubectl get ingressclass -o name')).toBe('ingressclass.networking.k8s.io/nginx\n');
   expectLabToRun(run);
@@ -78,7 +66,7 @@ test.each([
 ])('the %s has the Helm releases, the generated password and the chart archive', (_, read) => {
   const session = read();
   expect(exitCodesOf(session)).toEqual([...Array<number>(13).fill(0), 1]);
-  const { shell } = replay(session);
+  const { shell } = replay(session, 6);
   const history = JSON.parse(shell('helm history hi -o json')) as { status: string }[];
   expect(history.map(({ status }) => status)).toEqual(['superseded', 'superseded', 'superseded', 'deployed']);
   expect(JSON.parse(shell('helm get values hi -o json'))).toEqual({ greeting: '안녕', replicas: 2 });
@@ -95,7 +83,7 @@ test.each([
   expect(session.commands.map(({ command }) => command)).toContainEqual(
     expect.objectContaining({ type: 'traffic', service: 'default/web', requestsPerSecond: 10 }),
   );
-  const { shell } = replay(session);
+  const { shell } = replay(session, 6);
   shell('kubectl run client --image=nginx:1.27 && kubectl wait pod/client --for=condition=Ready');
   const statuses = () => ['api', 'web'].map((host) => shell(`kubectl exec client -- ${CURL_STATUS} ${host}:8080`));
   expect(statuses()).toEqual(['200', '200']);
@@ -115,7 +103,7 @@ test("the backup's unfinished lesson fits its file, and its session has the user
   const { own, revision } = unfinishedAt(key, backup.items[key])!;
   expect(own!.source).toBe(textOf('lesson.md'));
   expect(lessonFrom(own!.source).revision).toBe(revision);
-  expect(replay(backedUp('2 workers')).shell('kubectl get configmap halfway -o name')).toBe('configmap/halfway\n');
+  expect(replay(backedUp('2 workers'), 6).shell('kubectl get configmap halfway -o name')).toBe('configmap/halfway\n');
 });
 
 test.each([0, 1])("the backup's earlier exam attempt keeps its points with %i extra writes", async (writes) => {
@@ -128,12 +116,6 @@ test.each([0, 1])("the backup's earlier exam attempt keeps its points with %i ex
   task.replay(work['manifest-and-quota']!);
   expect(task.score().points).toBe(4);
 });
-
-/** The cells of a CSV file's first row, by column. Quotes are kept. */
-function firstRowOf(csv: string): Record<string, string> {
-  const [columns, cells] = csv.split('\r\n', 2).map((line) => line.match(/(?:"[^"]*"|[^",])+|(?<=,)(?=,)/g)!);
-  return Object.fromEntries(columns!.map((column, at) => [column, cells![at]!]));
-}
 
 test.each([0, 1])('the hand-in keeps its points and its row in grades.csv with %i extra writes', (writes) => {
   addStartupWrites(writes);

@@ -1,10 +1,12 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect } from 'vitest';
-import type { Checked, SessionFile } from '../../src/protocol/index.ts';
+import { decodeShareLink } from '../../src/app/state/session/share-link.ts';
+import { type Checked, parseSessionFile, type SessionFile } from '../../src/protocol/index.ts';
+import { openRun } from '../harness/session-run.ts';
 
 /** The releases with built-in lessons, oldest first. Each has a `steps.json` and a `revisions.json`. */
-export const lessonReleases = ['f19bb757', '7c079287', 'bce8a69d', '664ef999', 'e6f436fa'] as const;
+export const lessonReleases = ['f19bb757', '7c079287', 'bce8a69d', '664ef999', 'e6f436fa', '1a75718f'] as const;
 
 /** Reads the samples that a release produced. `released` returns a sample's path. */
 export function samplesOf(commit: '67de7cb' | '3823ad8' | (typeof lessonReleases)[number]) {
@@ -19,6 +21,28 @@ export const { released, textOf, jsonOf } = samplesOf('67de7cb');
 export function accepted(checked: Checked<SessionFile>): SessionFile {
   expect(checked).toEqual({ ok: true, value: expect.anything() as unknown });
   return (checked as Extract<typeof checked, { ok: true }>).value;
+}
+
+export const sessionIn = (value: unknown): SessionFile => accepted(parseSessionFile(value));
+
+/** The page reads `slide=` and `&replay` itself, before it decodes the session. */
+export const linked = (link: string): SessionFile =>
+  accepted(decodeShareLink(new URL(link).hash.replace(/slide=\d+&|&replay$/g, '')));
+
+export const exitCodesOf = ({ commands }: SessionFile) => commands.map(({ exitCode }) => exitCode);
+
+/** Replays a session. Fails unless it has the given rules, and each command ends with its recorded exit code. */
+export function replay(session: SessionFile, revision: number) {
+  expect(session.revision).toBe(revision);
+  const run = openRun(session);
+  expect(exitCodesOf(run.cluster.session)).toEqual(exitCodesOf(session));
+  return run;
+}
+
+/** The cells of a CSV file's first row, by column. Quotes are kept. */
+export function firstRowOf(csv: string): Record<string, string> {
+  const [columns, cells] = csv.split('\r\n', 2).map((line) => line.match(/(?:"[^"]*"|[^",])+|(?<=,)(?=,)/g)!);
+  return Object.fromEntries(columns!.map((column, at) => [column, cells![at]!]));
 }
 
 /** A request in routes.json, with values (`answer`) and field names (`fields`) that the response must have. */

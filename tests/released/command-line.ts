@@ -15,6 +15,26 @@ export function kubeglass(...argv: string[]): string {
   return stdout;
 }
 
+function temporaryFolder(): string {
+  const folder = mkdtempSync(join(tmpdir(), 'kubeglass-released-'));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  return folder;
+}
+
+/** Returns the path of a temporary file with this text. */
+export function fileWith(name: string, text: string): string {
+  const path = join(temporaryFolder(), name);
+  writeFileSync(path, text);
+  return path;
+}
+
+/** Runs `kubeglass grade`, and returns its CSV file. */
+export function gradesOf(homework: string, handIns: string): string {
+  const csv = join(temporaryFolder(), 'grades.csv');
+  kubeglass('grade', homework, handIns, '--csv', csv, '--timeout', '120');
+  return readFileSync(csv, 'utf8');
+}
+
 /** The path and type of every value, such as `.failures[].kind: string`. */
 export function fieldsOf(value: unknown, path = ''): string[] {
   if (Array.isArray(value)) return value.flatMap((one) => fieldsOf(one, `${path}[]`));
@@ -23,10 +43,5 @@ export function fieldsOf(value: unknown, path = ''): string[] {
 }
 
 /** Returns the path of a temporary copy of a sample, with one replacement. */
-export function editedCopy(path: string, from: string, to: string): string {
-  const folder = mkdtempSync(join(tmpdir(), 'kubeglass-released-'));
-  onTestFinished(() => rmSync(folder, { recursive: true }));
-  const copy = join(folder, basename(path));
-  writeFileSync(copy, readFileSync(path, 'utf8').replace(from, to));
-  return copy;
-}
+export const editedCopy = (path: string, from: string, to: string): string =>
+  fileWith(basename(path), readFileSync(path, 'utf8').replace(from, to));

@@ -39,7 +39,7 @@ export const numberedSteps: Readonly<Record<string, string>> = {
   statefulsets: 'scale delete same predict power-off stuck taint recovered summary',
   namespaces: 'predict scale refused role test network grant summary summary',
   helm: 'install predict upgrade forget image rollback both summary summary',
-  'node-dies': 'when power-off silent not-ready evicted moved shorten errors faster summary',
+  'node-dies': 'when power-off silent not-ready evicted moved shorten errors faster summary summary',
   'line-cut': 'how-many cut not-ready four reach force heal question summary',
   draining: 'budget effect cordon cordoned drain protects uncordon summary summary',
   'brain-stops': 'notice stop serving crash restarted try node-fails start summary',
@@ -82,11 +82,16 @@ export const numberedSteps: Readonly<Record<string, string>> = {
   'outage-neighbor': 'predict change spread cause prevent source summary',
   'outage-dns': 'predict change spread cause prevent source summary source summary',
   'outage-webhook': 'predict change spread stuck cause prevent source summary summary',
+  'pod-stops': 'order delete race wait margin predict-grace sigkill predict-finalizer finalizer rollout summary',
+  'pod-network':
+    'ranges inside predict-pod ping-pod routes predict-service ping-service virtual curl both repair summary',
+  recap: 'predict-crash restarted predict-reboot rebooted predict-release stalled predict-load more-cpu homework',
   lecture:
     'cluster control-plane nodes desired-state predict-created api-server etcd controllers scheduler kubelet ' +
-    'running predict-delete control-loop predict-fit pending service kube-proxy predict-node heartbeats not-ready' +
-    ' evicted timeline predict-outage serving no-recovery summary predict-outage serving no-recovery summary ' +
-    'timeline predict-outage serving no-recovery no-scheduler summary',
+    'running predict-delete control-loop predict-fit pending service kube-proxy predict-node heartbeats not-ready ' +
+    'evicted timeline predict-outage serving no-recovery summary predict-outage serving no-recovery summary ' +
+    'timeline predict-outage serving no-recovery no-scheduler summary no-recovery no-scheduler unscheduled ' +
+    'rolling-update predict-hang probes cpu-limit more-pods summary',
 };
 
 /** By lesson, the ID of each removed step, and the ID of the step nearest in content, which may be removed too. */
