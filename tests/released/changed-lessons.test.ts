@@ -1,3 +1,5 @@
+import { hash } from 'node:crypto';
+import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { readHandIns } from '../../src/features/homework/logic/hand-in.ts';
 import { graded } from '../../src/features/homework/tests/student.ts';
@@ -19,12 +21,25 @@ test.each(lessonReleases)('the text of every lesson that has changed since %s is
   const commands: string[] = [];
   for (const [id, revision] of Object.entries(samplesOf(commit).jsonOf<Record<string, string>>('revisions.json'))) {
     const source = await earlierSource(id, revision);
-    const file = `src/features/lesson/page/course/earlier/${id}.${revision}.txt`;
+    const file = `lessons/earlier/${id}.${revision}.txt`;
     if (source) expect(lessonFrom(source).revision, `The revision of ${file} must never change`).toBe(revision);
     else if (currentRevisions.get(id) !== revision)
       commands.push(`git show $(git grep -l '^id: ${id}$' ${commit} -- 'lessons/*' ':!*.ko.md' | head -1) > ${file}`);
   }
   expect(commands, `Hand-ins and saved clusters need these files:\n${commands.join('\n')}\n`).toEqual([]);
+});
+
+// After you keep another text, `-u` adds its line. No other line may change.
+test('the kept texts are served byte for byte, and never change', async () => {
+  const lines: string[] = [];
+  for (const name of readdirSync('lessons/earlier').sort()) {
+    const [id, revision] = name.split('.');
+    const digest = hash('sha256', readFileSync(`lessons/earlier/${name}`));
+    expect(hash('sha256', (await earlierSource(id!, revision!))!), name).toBe(digest);
+    lines.push(`${digest.slice(0, 16)} ${name}\n`);
+  }
+  await expect(lines.join('')).toMatchFileSnapshot('changed-lessons.hashes.txt');
+  expect(await earlierSource('nine-steps', 'unknown')).toBeUndefined();
 });
 
 test('a hand-in for a built-in lesson keeps its marks', () => {

@@ -1,8 +1,10 @@
 // The released text of each built-in lesson that has changed since. Hand-ins and saved clusters only replay with it.
-const files = import.meta.glob('./earlier/*.txt', { query: '?raw', import: 'default' }) as Readonly<
-  Record<string, () => Promise<string>>
->;
+
+/** Vite replaces this with the names alone, so an unknown revision downloads nothing. */
+const names = Object.keys(import.meta.glob('./*.txt', { base: '../../../../../lessons/earlier', query: '?raw' }));
 
 /** The English file of a built-in lesson's earlier revision, if it was kept. Rejects if the download fails. */
-export const earlierSource = async (id: string, revision: string): Promise<string | undefined> =>
-  files[`./earlier/${id}.${revision}.txt`]?.();
+export async function earlierSource(id: string, revision: string): Promise<string | undefined> {
+  const name = `./${id}.${revision}.txt`;
+  return names.includes(name) ? (await import('./earlier-texts.ts')).texts[name] : undefined;
+}
