@@ -99,7 +99,7 @@ export const importTable: readonly Room[] = [
     room: 'protocol',
     mayImport: ['yaml', 'protocol/insides', 'simulation/apimachinery/duration', versions],
     typesOnly: ['simulation/apimachinery'],
-    packages: [...types, 'zod', 'fflate'],
+    packages: [...types, 'zod', 'fflate', '@exodus/bytes'],
   },
   { room: 'read-cluster', mayImport: ['protocol', 'simulation/apimachinery'], typesOnly: ['world'], packages: types },
   { room: 'world', mayImport: ['protocol', 'read-cluster'], packages: ['zustand/vanilla'] },

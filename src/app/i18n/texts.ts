@@ -102,7 +102,7 @@ let requested: Language = 'en';
 /** The bundles that a change of language has to load, besides the initial ones. */
 const needed = new Set<TextBundle>();
 
-const currentLanguage = (): Language => (i18next.language === 'ko' ? 'ko' : 'en');
+export const currentLanguage = (): Language => (i18next.language === 'ko' ? 'ko' : 'en');
 
 /** The bundles become available together, so that a view never has only part of its text. */
 async function load(language: Language, bundles: readonly TextBundle[]): Promise<void> {

@@ -164,6 +164,6 @@ describe('a scenario file', () => {
 
   test('in a code page is refused, not misread', () => {
     const korean = Buffer.from([0xb5, 0xce]);
-    expect(() => open(Buffer.concat([Buffer.from('name: '), korean]))).toThrow('world.yaml: is not UTF-8');
+    expect(() => open(Buffer.concat([Buffer.from('name: '), korean]))).toThrow("world.yaml: Line 1 isn't UTF-8 text");
   });
 });

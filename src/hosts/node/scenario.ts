@@ -1,6 +1,6 @@
 import { readFileSync, statSync } from 'node:fs';
 import { MAX_FILE_BYTES, type Refusal, type SessionFile } from '../../protocol/index.ts';
-import { encodingOf } from '../../protocol/text/encoding.ts';
+import { cleanText } from '../../protocol/text/decode-file.ts';
 import { refusalText } from '../../protocol/validation/refusal-text.ts';
 import { contentOf, readScenarioText, wrongFileProblem } from '../../protocol/scenarios/scenario-text.ts';
 import { positionAt } from '../../yaml/index.ts';
@@ -10,17 +10,8 @@ import { positionAt } from '../../yaml/index.ts';
  * the same format.
  */
 export function readScenario(path: string, seed: string | undefined, warn: (problem: string) => void): SessionFile {
-  return scenarioFrom(textOf(path), path, seed, warn);
-}
-
-function textOf(path: string): string {
   if (statSync(path).size > MAX_FILE_BYTES) throw new Error(`${path}: is larger than ${MAX_FILE_BYTES >> 20} MiB`);
-  const bytes = readFileSync(path);
-  try {
-    return new TextDecoder(encodingOf(bytes), { fatal: true }).decode(bytes);
-  } catch {
-    throw new Error(`${path}: is not UTF-8; save it as UTF-8`);
-  }
+  return scenarioFrom(cleanText(readFileSync(path), path), path, seed, warn);
 }
 
 export function scenarioFrom(

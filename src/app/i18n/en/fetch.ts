@@ -23,7 +23,6 @@ export const fetch = {
       "{{host}} returned HTTP status {{status}}. Ask the link's author to check the URL and make the file public.",
     busy: '{{host}} is limiting requests from your network (HTTP status 429). Try again in a few minutes.',
     large: 'The file is larger than {{megabytes}} MB. Download it and drop it on this page.',
-    binary: "The file isn't UTF-8 text. Ask the link's author for a session, scenario or lesson file.",
     timeout: "{{host}} didn't send the file within {{seconds}} seconds. Check your connection and try again.",
   },
 } as const;

@@ -246,8 +246,7 @@ export const panels = {
     lineColumn: 'line {{line}}, column {{column}}',
     interrupted: 'The timeline changed before the API server responded. Apply the manifest again.',
     tooLarge: 'The manifests are larger than 8 MB. Apply them in parts.',
-    otherEncoding:
-      '{{file}}, line {{line}}: this is not UTF-8 text. If it is an archive, unpack it first. Otherwise, save the file as UTF-8 and open it again.',
+    unreadableFile: "{{file}} couldn't be read. Open it again.",
     compare: 'Compare',
     compareTitle: 'What applying would change',
     compareText:

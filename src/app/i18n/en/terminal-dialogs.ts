@@ -58,7 +58,6 @@ export const homeFiles = {
   },
   reasons: {
     ignored: 'version control data or installed packages',
-    binary: 'binary, or not UTF-8 text',
     large: 'larger than {{fileMb}} MB',
     full: 'over the limit of {{files}} files or {{totalMb}} MB',
     unreadable: "the browser couldn't read it",

@@ -25,7 +25,6 @@ export const fetch: Translation<typeof english> = {
     status: '{{host}}의 응답은 HTTP {{status}}입니다. 링크 작성자에게 URL과 파일 공개 여부를 확인해 달라고 요청하세요.',
     busy: '{{host}}에서 이 네트워크의 요청을 제한하고 있습니다(HTTP 429). 몇 분 뒤에 다시 시도하세요.',
     large: '파일이 {{megabytes}} MB보다 큽니다. 파일을 내려받아 이 페이지에 끌어다 놓으세요.',
-    binary: 'UTF-8 텍스트 파일이 아닙니다. 링크 작성자에게 세션, 시나리오 또는 레슨 파일을 요청하세요.',
     timeout: '{{host}}에서 {{seconds}}초 안에 파일을 받지 못했습니다. 연결을 확인하고 다시 시도하세요.',
   },
 };

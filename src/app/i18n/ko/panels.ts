@@ -251,8 +251,7 @@ export const panels: Translation<typeof english> = {
     lineColumn: '{{line}}번째 줄, {{column}}번째 칸',
     interrupted: 'API 서버가 응답하기 전에 타임라인이 바뀌었습니다. 매니페스트를 다시 적용하세요.',
     tooLarge: '매니페스트가 8MB보다 큽니다. 나누어 적용하세요.',
-    otherEncoding:
-      '{{file}} 파일의 {{line}}번째 줄은 UTF-8 텍스트가 아닙니다. 압축 파일이면 먼저 압축을 풀고, 아니면 파일을 UTF-8로 저장한 뒤 다시 가져오세요.',
+    unreadableFile: '{{file}} 파일을 읽지 못했습니다. 다시 여세요.',
     compare: '비교',
     compareTitle: '적용하면 바뀌는 것',
     compareText: '왼쪽은 매니페스트에 있는 필드의 현재 클러스터 값이고, 오른쪽은 매니페스트입니다.',

@@ -59,7 +59,6 @@ export const homeFiles: Translation<typeof english.homeFiles> = {
   },
   reasons: {
     ignored: '버전 관리 데이터 또는 설치된 패키지',
-    binary: '바이너리이거나 UTF-8 텍스트가 아님',
     large: '{{fileMb}}MB 초과',
     full: '{{files}}개 또는 {{totalMb}}MB 제한 초과',
     unreadable: '브라우저가 읽지 못함',

@@ -25,7 +25,8 @@ function firstWaiting(records: readonly OutputRecord[]): { request: OutputRecord
 async function answer(request: OutputRecord, result: FetchResult): Promise<void> {
   const { terminal, text: url } = request;
   try {
-    await store().act({ type: 'fetched', terminal, url, ...result });
+    const fetched = 'notText' in result ? { problem: result.problem } : result;
+    await store().act({ type: 'fetched', terminal, url, ...fetched });
   } catch (error) {
     // Any other error means that the timeline changed, which ends the request too.
     if (error instanceof Excess && 'text' in result) await answer(request, { problem: 'rejected' });

@@ -40,7 +40,10 @@ test.each([
   [{ problem: 'status', status: 404 }, () => new Response('', { status: 404 })],
   [{ problem: 'redirect' }, () => new Response('', { status: 302 })],
   [{ problem: 'blocked' }, () => Promise.reject(new TypeError('Failed to fetch'))],
-  [{ problem: 'binary' }, () => new Response(new Uint8Array([0x1f, 0x8b]))],
+  [
+    { problem: 'binary', notText: { cause: 'invalidBytes', line: 1 } },
+    () => new Response(new Uint8Array([0x1f, 0x8b])),
+  ],
   [{ problem: 'large' }, () => new Response(endless())],
   [{ problem: 'large' }, () => new Response('', { headers: { 'content-length': String(MAX_FETCH_BYTES + 1) } })],
 ])('fails with %o', async (result, response) => {

@@ -1,8 +1,12 @@
 import type { FetchProblem } from '../../../protocol/commands/commands.ts';
 import { FETCH_TIMEOUT_MS, MAX_FETCH_BYTES } from '../../../protocol/commands/fetch.ts';
+import type { TextProblem } from '../../../protocol/text/text-problem.ts';
+import { fileText } from '../files/file-text.ts';
 
-/** `status` is the HTTP status of a response that wasn't successful. */
-export type FetchResult = { readonly text: string } | { readonly problem: FetchProblem; readonly status?: number };
+/** `status` is the HTTP status of a response that wasn't successful, and `notText` explains `binary`. */
+export type FetchResult =
+  | { readonly text: string }
+  | { readonly problem: FetchProblem; readonly status?: number; readonly notText?: TextProblem };
 
 export interface FetchOptions {
   readonly signal?: AbortSignal;
@@ -41,15 +45,15 @@ export async function fetchText(url: string, { signal, onProgress }: FetchOption
 /** Stops at the size limit, because a response doesn't have to state its length. */
 async function readText({ body, headers }: Response, onProgress: FetchOptions['onProgress']): Promise<FetchResult> {
   const reader = body?.getReader();
-  const decoder = new TextDecoder();
-  let text = '';
+  const parts: BlobPart[] = [];
   let bytes = 0;
   while (Math.max(bytes, Number(headers.get('content-length'))) <= MAX_FETCH_BYTES) {
     const part = (await reader?.read())?.value;
-    const more = decoder.decode(part, { stream: part !== undefined });
-    if (more.includes('\0') || more.includes('\ufffd')) return { problem: 'binary' };
-    text += more;
-    if (!part) return { text };
+    if (!part) {
+      const { text, problem } = await fileText(new Blob(parts));
+      return problem ? { problem: 'binary', notText: problem } : { text };
+    }
+    parts.push(part);
     bytes += part.length;
     onProgress?.(bytes);
   }

@@ -1,16 +1,10 @@
-import { encodingOf } from '../../../protocol/text/encoding.ts';
+import { type DecodedFile, decodeFile } from '../../../protocol/text/decode-file.ts';
+import { type TextProblem, textProblemMessage } from '../../../protocol/text/text-problem.ts';
+import { currentLanguage } from '../../i18n/index.ts';
 
-/** A file's decoded text, or the first line with an invalid byte (for example, from a legacy code page). */
-export type FileText = { readonly text: string } | { readonly line: number };
+export const fileText = async (file: Blob | Response): Promise<DecodedFile> =>
+  decodeFile(new Uint8Array(await file.arrayBuffer()));
 
-/** Decodes strictly and never guesses the encoding, because a lost character would silently change a name. */
-export async function fileText(file: Blob): Promise<FileText> {
-  const bytes = new Uint8Array(await file.arrayBuffer());
-  const encoding = encodingOf(bytes);
-  try {
-    return { text: new TextDecoder(encoding, { fatal: true }).decode(bytes) };
-  } catch {
-    const [before] = new TextDecoder(encoding).decode(bytes).split('\uFFFD', 1);
-    return { line: before!.split('\n').length };
-  }
-}
+/** The problem in the page's language. Leave out `file` where its name is shown next to the message. */
+export const notTextMessage = (problem: TextProblem, file?: string): string =>
+  (file === undefined ? '' : `${file}: `) + textProblemMessage(problem, currentLanguage());

@@ -26,8 +26,8 @@ test('reads a folder with its structure and says why each other file is skipped'
     skipped: [
       { path: 'course/.git', reason: 'ignored' },
       { path: 'course/big.txt', reason: 'large' },
-      { path: 'course/logo.png', reason: 'binary', line: 1 },
-      { path: 'course/nul', reason: 'binary' },
+      { path: 'course/logo.png', reason: 'binary', problem: { cause: 'invalidBytes', line: 1 } },
+      { path: 'course/nul', reason: 'binary', problem: { cause: 'nul', line: 1 } },
       { path: 'course/rest', reason: 'full' },
       { path: 'course/third', reason: 'full' },
     ],
@@ -48,6 +48,13 @@ test('gives up on a huge folder, and can be canceled', async () => {
   const huge = folderEntry('huge', Object.fromEntries(Array.from({ length: MAX_ENTRIES }, (_, i) => [i, ''])));
   expect(await readFiles([huge], limits)).toBeUndefined();
   await expect(readFiles([huge], { ...limits, signal: AbortSignal.abort() })).rejects.toThrow(/abort/);
+});
+
+test.each([
+  [['a: 1\n# ', Uint8Array.of(0xbe, 0xc8)], "a.yaml: Line 2 isn't UTF-8 text."],
+  [['\uFEFF\uFEFFa: 1'], 'a.yaml: Line 1 starts with two byte order marks'],
+])("the Manifest panel says why a file isn't text: %#", async (parts, message) => {
+  expect(await readDropped([new File(parts, 'a.yaml')])).toEqual({ refusal: expect.stringContaining(message) });
 });
 
 test("the Manifest panel joins a folder's manifests", async () => {

@@ -1,5 +1,7 @@
+import type { DecodedFile } from '../../../protocol/text/decode-file.ts';
+import type { TextProblem } from '../../../protocol/text/text-problem.ts';
 import type { FileSource } from '../../ui/dropped-files.ts';
-import { type FileText, fileText } from './file-text.ts';
+import { fileText } from './file-text.ts';
 
 /** A folder with more entries is refused, so that dropping a whole disk fails quickly. */
 export const MAX_ENTRIES = 10_000;
@@ -20,7 +22,7 @@ export interface ReadOptions {
   /** Whether to read a file that isn't text in the same way, instead of skipping it. */
   readonly keepsBinary?: ((path: string) => boolean) | undefined;
   /** Default: `fileText`. If it throws, the file is reported as `unreadable`. */
-  readonly readText?: (file: File) => Promise<FileText>;
+  readonly readText?: (file: File) => Promise<DecodedFile>;
   readonly signal?: AbortSignal;
   /** Called with the number of files that have been read. */
   readonly onProgress?: (done: number) => void;
@@ -30,8 +32,8 @@ export interface SkippedFile {
   readonly path: string;
   /** `ignored` is a folder such as `.git`. `full` means that the file didn't fit into `maxFiles` or `maxTotalBytes`. */
   readonly reason: 'ignored' | 'binary' | 'large' | 'full' | 'unreadable';
-  /** For `binary`, the first line that isn't valid text, if known. */
-  readonly line?: number;
+  /** Set if and only if the reason is `binary`. */
+  readonly problem?: TextProblem;
 }
 
 /** Paths are relative, start with the folder's own name and are sorted. */
@@ -61,11 +63,11 @@ export async function readFiles(sources: readonly FileSource[], options: ReadOpt
       const isFull = file.size > roomBytes || read.files.length >= options.maxFiles;
       const reason = file.size > options.maxFileBytes ? 'large' : isFull ? 'full' : undefined;
       const content = reason ? undefined : await contentOf(file, path, options);
-      if (content && 'text' in content) {
+      if (content && !content.problem) {
         roomBytes -= file.size;
         read.files.push({ path, text: content.text });
         options.onProgress?.(read.files.length);
-      } else read.skipped.push({ path, reason: reason ?? 'binary', ...content });
+      } else read.skipped.push({ path, reason: reason ?? 'binary', ...(content && { problem: content.problem }) });
     } catch {
       read.skipped.push({ path, reason: 'unreadable' });
     }
@@ -75,15 +77,13 @@ export async function readFiles(sources: readonly FileSource[], options: ReadOpt
   return read;
 }
 
-/** Has no `text` if the file is binary and isn't kept. */
-async function contentOf(file: File, path: string, options: ReadOptions): Promise<FileText | undefined> {
+async function contentOf(file: File, path: string, options: ReadOptions): Promise<DecodedFile> {
   if (options.keepsArchives && path.endsWith('.tgz')) return fileBytes(file);
   const content = await (options.readText ?? fileText)(file);
-  if (options.keepsBinary?.(path)) return 'text' in content ? content : fileBytes(file);
-  return 'text' in content && content.text.includes('\0') ? undefined : content;
+  return content.problem && options.keepsBinary?.(path) ? fileBytes(file) : content;
 }
 
-const fileBytes = async (file: File): Promise<FileText> => ({
+const fileBytes = async (file: File): Promise<DecodedFile> => ({
   text: Array.from(new Uint8Array(await file.arrayBuffer()), (byte) => String.fromCharCode(byte)).join(''),
 });
 

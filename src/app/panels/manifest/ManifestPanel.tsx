@@ -58,7 +58,7 @@ export function ManifestPanel() {
     const sources = sourcesOf(event.dataTransfer);
     if (await claimFiles(sources)) return;
     const dropped = await readDropped(sources);
-    if ('refusal' in dropped) return refuse(t(`manifest.${dropped.refusal}`, { file: '', line: 0, ...dropped.params }));
+    if ('refusal' in dropped) return refuse(dropped.refusal);
     const reason = excessOf(dropped.manifest);
     if (reason) refuse(tNotices(`excess.${reason}`));
     else draft.replace(dropped.manifest, 'file');

@@ -1,4 +1,3 @@
-import { translate } from '../../i18n/index.ts';
 import { readDropped } from '../../panels/files/dropped.ts';
 import { store } from '../../state/index.ts';
 import type { FileSource } from '../../ui/dropped-files.ts';
@@ -15,10 +14,7 @@ export async function openDropped(sources: readonly FileSource[]): Promise<void>
   const name = sources[0]?.name ?? '';
   if (/\.t?gz$/i.test(name)) return openSources(sources);
   const dropped = await readDropped(sources);
-  if ('refusal' in dropped) {
-    if (dropped.refusal === 'tooLarge') return openSources(sources);
-    return refuse(translate('panels')(`manifest.${dropped.refusal}`, { file: '', line: 0, ...dropped.params }));
-  }
+  if ('refusal' in dropped) return dropped.isTooLarge ? openSources(sources) : refuse(dropped.refusal);
   const message = await openFile(name, dropped.manifest, 'objects');
   if (message !== undefined) refuse(message);
 }

@@ -2,6 +2,7 @@ import { useEffect, useState } from 'react';
 import { useStore } from 'zustand';
 import { Excess } from '../../../protocol/index.ts';
 import { translate } from '../../i18n/index.ts';
+import { notTextMessage } from '../../panels/files/file-text.ts';
 import { MAX_ENTRIES, readFiles, type ReadFiles, type SkippedFile } from '../../panels/files/read-files.ts';
 import { pageState, store } from '../../state/index.ts';
 import type { FileSource } from '../../ui/dropped-files.ts';
@@ -37,9 +38,9 @@ const isManifest = ({ path, text }: ReadFiles['files'][number]): boolean =>
 
 /** `stdout` is that of `write-files`: one line per file. */
 function reportOf({ files, skipped }: ReadFiles, stdout: string): Report {
-  const explain = ({ path, reason }: SkippedFile) => ({
+  const explain = ({ path, reason, problem }: SkippedFile) => ({
     path,
-    reason: translate('homeFiles')(`reasons.${reason}`, LIMITS),
+    reason: reason === 'binary' ? notTextMessage(problem!) : translate('homeFiles')(`reasons.${reason}`, LIMITS),
   });
   const report: Report = { created: [], overwritten: [], unchanged: [], skipped: skipped.map(explain), manifests: [] };
   const lines = stdout.split('\n');

@@ -4,6 +4,7 @@ import { MAX_FILE_BYTES, type SessionFile } from '../../../protocol/index.ts';
 import { store } from '../../state/index.ts';
 import { lazyModule } from '../../ui/lazy.tsx';
 
+const fileTexts = lazyModule(() => import('../../panels/files/file-text.ts'));
 const remoteFile = lazyModule(() => import('./remote-file.tsx'));
 
 /** With `dismissed`, the user has declined or has already seen an error. */
@@ -42,10 +43,12 @@ async function fetchRemoteFile(url: string | undefined, isAllowed: boolean): Pro
  * short for long sessions. On failure, shows a notice and returns undefined.
  */
 export async function sessionAt(name: string): Promise<SessionFile | undefined> {
-  const response = await fetchLinkedFile(name);
+  const [response, { fileText, notTextMessage }] = await Promise.all([fetchLinkedFile(name), fileTexts.load()]);
   if (typeof response === 'string') return refuseFile(response, name);
-  const text = await response.text();
+  const { text, problem } = await fileText(response);
   if (isIndexPage(text)) return refuseFile('missing', name);
+  if (problem)
+    return void store().tell({ tone: 'error', key: 'refused', params: { message: notTextMessage(problem, name) } });
   if (text.length > MAX_FILE_BYTES) return refuseFile('broken', name);
   const { session, unknown } = readScenarioText(text, { seed: name });
   if (!session) return refuseFile('broken', name);

@@ -1,9 +1,11 @@
 import { useState } from 'react';
 import { createRoot } from 'react-dom/client';
 import { FETCH_TIMEOUT_MS, MAX_FETCH_BYTES, TOO_MANY_REQUESTS } from '../../../protocol/commands/fetch.ts';
+import type { TextProblem } from '../../../protocol/text/text-problem.ts';
 import { useTexts } from '../../i18n/index.ts';
 import type { FetchResult } from '../../panels/fetch/fetch-text.ts';
 import { FetchDialog } from '../../panels/fetch/FetchDialog.tsx';
+import { notTextMessage } from '../../panels/files/file-text.ts';
 import { Dialog } from '../../ui/Dialog.tsx';
 import { Button } from '../../ui/index.ts';
 
@@ -16,7 +18,7 @@ interface RemoteFileProps {
 
 function RemoteFile({ url, onDone }: RemoteFileProps) {
   const { t } = useTexts('fetch');
-  const [failure, setFailure] = useState<{ problem: DownloadProblem; status?: number }>();
+  const [failure, setFailure] = useState<{ problem: DownloadProblem; status?: number; notText?: TextProblem }>();
   const finish = (result: FetchResult): void => {
     if ('text' in result) return onDone(result.text);
     const { problem } = result;
@@ -26,7 +28,10 @@ function RemoteFile({ url, onDone }: RemoteFileProps) {
   if (!failure) return <FetchDialog url={url} source="link" onDone={finish} />;
   const limits = { megabytes: MAX_FETCH_BYTES / 1_048_576, seconds: FETCH_TIMEOUT_MS / 1_000 };
   const problem = failure.status === TOO_MANY_REQUESTS ? 'busy' : failure.problem;
-  const text = t(`problems.${problem}`, { host: new URL(url).host, status: failure.status ?? 0, ...limits });
+  const text =
+    problem === 'binary'
+      ? notTextMessage(failure.notText!)
+      : t(`problems.${problem}`, { host: new URL(url).host, status: failure.status ?? 0, ...limits });
   return (
     <Dialog open onClose={() => onDone(undefined)} className="fetch-dialog" title={t('failed')} text={text}>
       <code className="fetch-dialog__url">{url}</code>

@@ -5,6 +5,7 @@ import { Button } from '../../ui/Button.tsx';
 import { FileButton } from '../../ui/FileButton.tsx';
 import { downloadBackup, restoreFile, saveAndReload, type RestoreReport } from './backup-actions.ts';
 import { claimFiles } from '../../panels/files/claim-files.ts';
+import { fileText, notTextMessage } from '../../panels/files/file-text.ts';
 
 /** Says how long the browser keeps the user's work, and downloads or restores a backup of all of it. */
 export function BackupSection({ onRestored }: { readonly onRestored: () => void }) {
@@ -20,7 +21,11 @@ export function BackupSection({ onRestored }: { readonly onRestored: () => void 
   };
   const restore = async (files: readonly File[]): Promise<void> => {
     if (await claimFiles(files)) return;
-    for (const file of files) setReport(await restoreFile(file.name, await file.text()));
+    for (const file of files) {
+      const { text, problem } = await fileText(file);
+      if (problem) setReport({ message: notTextMessage(problem, file.name), isProblem: true, needsReload: false });
+      else setReport(await restoreFile(file.name, text));
+    }
     onRestored();
   };
   return (

@@ -1,7 +1,7 @@
 import { useRef, useState, type DragEvent } from 'react';
 import { MAX_FILE_BYTES } from '../../../protocol/index.ts';
 import { useTexts } from '../../i18n/index.ts';
-import { fileText } from '../../panels/files/file-text.ts';
+import { fileText, notTextMessage } from '../../panels/files/file-text.ts';
 import { pageState } from '../../state/index.ts';
 import { Button } from '../../ui/Button.tsx';
 import { openSources } from '../files/drop-target.ts';
@@ -11,7 +11,6 @@ import { claimFiles } from '../../panels/files/claim-files.ts';
 /** Imports a session, lesson, scenario or manifest file from a file picker or a drop, and shows any errors. */
 export function ImportFile({ onOpened }: { readonly onOpened: () => void }) {
   const { t } = useTexts('sessions');
-  const { t: tPanels } = useTexts('panels');
   const input = useRef<HTMLInputElement>(null);
   const [over, setOver] = useState(false);
   const [problem, setProblem] = useState<string>();
@@ -21,7 +20,7 @@ export function ImportFile({ onOpened }: { readonly onOpened: () => void }) {
     if (/\.gz$/i.test(file.name)) return openSources([file]);
     if (file.size > MAX_FILE_BYTES) return setProblem(t('large', { file: file.name, limit: '48 MiB' }));
     const read = await fileText(file);
-    if ('line' in read) return setProblem(tPanels('manifest.otherEncoding', { file: file.name, line: read.line }));
+    if (read.problem) return setProblem(notTextMessage(read.problem, file.name));
     const refusal = await openFile(file.name, read.text, 'cluster');
     if (refusal !== undefined) return setProblem(refusal);
     // The file may have opened a dialog of its own.

@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import { encodingOf } from '../../../protocol/text/encoding.ts';
+import { cleanText } from '../../../protocol/text/decode-file.ts';
 import type { ImportProblem } from '../../import/logic/types.ts';
 import { groupBy } from '../logic/collections.ts';
 import { sayInEnglish as say } from '../logic/english.ts';
@@ -55,10 +55,10 @@ export function readBaseline(path: string): Baseline {
   const hint = `create it with: kubeglass drill FILE… --json > ${path}`;
   let value: Baseline | null = null;
   try {
-    const bytes = readFileSync(path);
-    value = JSON.parse(new TextDecoder(encodingOf(bytes)).decode(bytes)) as Baseline | null;
+    value = JSON.parse(cleanText(readFileSync(path), path)) as Baseline | null;
   } catch (error) {
-    if (!(error instanceof SyntaxError)) throw new Error(`can't read the baseline ${path}; ${hint}`);
+    if ('code' in (error as Error)) throw new Error(`can't read the baseline ${path}; ${hint}`);
+    if (!(error instanceof SyntaxError)) throw error;
   }
   if (!isBaseline(value)) throw new Error(`the baseline ${path} isn't the JSON of a drill; ${hint}`);
   return value;

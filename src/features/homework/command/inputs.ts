@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { HAND_IN_PREFIX, handInText, MAX_HAND_IN_BYTES, readHandIns, type ReadHandIn } from '../logic/hand-in.ts';
-import { encodingOf } from '../../../protocol/text/encoding.ts';
+import { decodeFile } from '../../../protocol/text/decode-file.ts';
 
 export interface Input {
   /** The file's path, with the link's number if it has several. */
@@ -22,8 +22,8 @@ const filesIn = (folder: string): string[] =>
 function readFile(path: string): ReadHandIn[] {
   try {
     if (statSync(path).size > MAX_HAND_IN_BYTES) return [{ ok: false, problem: { reason: 'tooLarge' } }];
-    const bytes = readFileSync(path);
-    return readHandIns(new TextDecoder(encodingOf(bytes)).decode(bytes));
+    const { text, problem } = decodeFile(readFileSync(path));
+    return problem ? [{ ok: false, problem: { reason: problem.cause, detail: `${problem.line}` } }] : readHandIns(text);
   } catch {
     return [{ ok: false, problem: { reason: 'damaged' } }];
   }

@@ -1,4 +1,5 @@
 import type { ChangedExit } from '../../../protocol/sessions/differences.ts';
+import { textProblemMessages } from '../../../protocol/text/text-problem.ts';
 import type { LessonLanguage } from '../../lesson/logic/index.ts';
 import type { HandInProblem, Note } from './result.ts';
 
@@ -61,6 +62,7 @@ const en: ReportTexts = {
     skipped: (tasks) => `Skipped ${tasks.length === 1 ? 'task' : 'tasks'} ${tasks.join(', ')}.`,
   },
   problems: {
+    ...textProblemMessages.en,
     notHandIn: () => "This isn't a hand-in. Ask for the file or link that Hand in gives.",
     damaged: () => 'The hand-in is damaged or cut off. Ask for it again, as a file.',
     encodedMail: () =>
@@ -161,6 +163,7 @@ const ko: ReportTexts = {
     skipped: (tasks) => `건너뛴 문제: ${tasks.join(', ')}번.`,
   },
   problems: {
+    ...textProblemMessages.ko,
     notHandIn: () => '제출물이 아닙니다. 제출할 때 받은 파일이나 링크를 요청하세요.',
     damaged: () => '제출물이 손상되었거나 잘렸습니다. 파일로 다시 요청하세요.',
     encodedMail: () =>

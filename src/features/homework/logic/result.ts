@@ -1,5 +1,6 @@
 import type { ChangedExit } from '../../../protocol/sessions/differences.ts';
 import type { LoggedCommand } from '../../../protocol/index.ts';
+import type { TextProblem } from '../../../protocol/text/text-problem.ts';
 import type { TaskScore, Values } from '../../lesson/logic/index.ts';
 
 /** Why a hand-in couldn't be graded at all. */
@@ -8,6 +9,7 @@ export interface HandInProblem {
    * - `notHandIn`: some other file or text.
    * - `damaged`: broken JSON, or a link that was cut off.
    * - `encodedMail`: a saved email, whose transfer encoding has changed the link or the attachment.
+   * - the cause of a `TextProblem`: the file isn't clean text. `detail` is the line.
    * - `invalid`: the field that `detail` names is wrong.
    * - `otherLesson`: `detail` is the ID of the lesson that it is for.
    * - `otherRevision`: it was made with a lesson whose cluster or steps differ from the original's.
@@ -19,6 +21,7 @@ export interface HandInProblem {
     | 'notHandIn'
     | 'damaged'
     | 'encodedMail'
+    | TextProblem['cause']
     | 'tooLarge'
     | 'newer'
     | 'invalid'

@@ -2,7 +2,7 @@ import { createStore } from 'zustand/vanilla';
 import { JobRunner, type RunnerOptions } from '../../../session/jobs/runner.ts';
 import { handInText, readHandIns, rowOf, type HandIn } from '../logic/hand-in.ts';
 import { type GradeRequest, gradeRequests, type GradeVerdict, verdictOf } from '../logic/grade-request.ts';
-import type { Row } from '../logic/result.ts';
+import type { HandInProblem, Row } from '../logic/result.ts';
 import type { Lesson } from '../../lesson/logic/index.ts';
 
 /** A row of the teacher's table. It is waiting for its replay while it has neither a grade nor a problem. */
@@ -14,7 +14,7 @@ export interface Entry extends Row {
 /** What the teacher has added: a text with hand-ins, a file that couldn't be read, or the choice of a row's hand-ins. */
 export type Input =
   | { readonly source: string; readonly text: string }
-  | { readonly source: string; readonly reason: 'tooLarge' | 'notHandIn' | 'damaged' }
+  | ({ readonly source: string } & HandInProblem)
   | { readonly keys: readonly string[]; readonly group: string };
 
 export const isWaiting = ({ grade, problem }: Row): boolean => !grade && !problem;
@@ -71,10 +71,10 @@ export class Grader {
   }
 
   /** Adds the row of a file that couldn't be read. */
-  addUnread(source: string, reason: 'tooLarge' | 'notHandIn' | 'damaged'): void {
+  addUnread(source: string, reason: HandInProblem['reason'], detail?: string): void {
     if (!this.isNew(source)) return;
-    this.run([...this.state.getState().entries, { id: this.nextId++, name: '', source, problem: { reason } }]);
-    this.note({ source, reason });
+    this.run([...this.state.getState().entries, { id: this.nextId++, name: '', source, problem: { reason, detail } }]);
+    this.note({ source, reason, detail });
   }
 
   /** Gives the hand-ins with these keys a row of their own. `group` must be new. */

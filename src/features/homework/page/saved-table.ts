@@ -16,7 +16,7 @@ function addLine(grader: Grader, line: string): void {
     const input = JSON.parse(line) as Input;
     if ('text' in input) grader.add(input.source, input.text);
     else if ('group' in input) grader.regroup(input.keys, input.group);
-    else grader.addUnread(input.source, input.reason);
+    else grader.addUnread(input.source, input.reason, input.detail);
   } catch {
     // A damaged line doesn't cost the others.
   }

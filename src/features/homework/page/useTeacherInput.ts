@@ -2,6 +2,7 @@ import { useEffect, useMemo, useState } from 'react';
 import { IMAGE_FILE } from '../../lesson/logic/index.ts';
 import { MAX_HAND_IN_BYTES } from '../logic/hand-in.ts';
 import { translate } from '../../../app/i18n/index.ts';
+import { notTextMessage } from '../../../app/panels/files/file-text.ts';
 import { readFiles } from '../../../app/panels/files/read-files.ts';
 import { sourcesOf, type FileSource } from '../../../app/ui/dropped-files.ts';
 import { loadBuiltIn } from './built-in.ts';
@@ -37,12 +38,15 @@ async function takeFiles(sources: readonly FileSource[]): Promise<string> {
   const handIns = read.files.filter((file) => !isLesson(file) && !isLessonImage(file.path));
   const unread = read.skipped.filter(({ path, reason }) => reason !== 'ignored' && !isLessonImage(path));
   if (read.files.length + unread.length === 0) return t('grade.noFiles');
-  if (homeworkView.getState().view === 'handOut' && !read.files.some((file) => isLesson(file) || mayBeHandIn(file)))
-    return t('lesson.notLesson', { file: [...handIns, ...unread][0]!.path });
+  if (homeworkView.getState().view === 'handOut' && !read.files.some((file) => isLesson(file) || mayBeHandIn(file))) {
+    const { path, problem } = unread[0] ?? {};
+    return problem ? notTextMessage(problem, path) : t('lesson.notLesson', { file: [...handIns, ...unread][0]!.path });
+  }
   const error = await takeLessons(read.files.filter(isLesson), images, handIns.length > 0);
   const count = handIns.reduce((sum, { path, text }) => sum + grader.add(path, text), 0);
-  for (const { path, reason } of unread)
-    grader.addUnread(path, reason === 'large' ? 'tooLarge' : reason === 'binary' ? 'notHandIn' : 'damaged');
+  for (const { path, reason, problem } of unread)
+    if (problem) grader.addUnread(path, problem.cause, `${problem.line}`);
+    else grader.addUnread(path, reason === 'large' ? 'tooLarge' : 'damaged');
   if (handIns.length + unread.length > 0) homeworkView.setState({ view: 'grade' }, true);
   return [error, repeated(count)].filter(Boolean).join('\n');
 }

@@ -53,6 +53,17 @@ test('a damaged or endless hand-in fails alone', { timeout: 240_000 }, () => {
   expect(readFileSync(at('out.csv'), 'utf8')).toContain('\r\n"김민준",1,2,0,1,0,0,0,0,5,"","links.txt, link 1"\r\n');
 });
 
+test("a hand-in that isn't text fails alone, and one that really has U+FFFD is graded", { timeout: 240_000 }, () => {
+  mkdirSync(at('encodings'));
+  writeFileSync(at('encodings/a.json'), handInText(new Student(lesson, 'Ad\uFFFD').solve().handIn()));
+  writeFileSync(at('encodings/b.json'), handInText(new Student(lesson, 'René').solve().handIn()), 'latin1');
+  const argv = [bin, 'grade', 'web.md', 'encodings'];
+  const { stdout } = spawnSync(process.execPath, argv, { cwd: folder, encoding: 'utf8' });
+  expect(stdout).toMatch(/^Ad\uFFFD +1\/1 /m);
+  expect(stdout).toContain("encodings/b.json\n  ! Line 1 isn't UTF-8 text.");
+  expect(stdout).toContain('1 graded, 1 not graded');
+});
+
 test('a set is graded from its homework file, with one row for each student', { timeout: 240_000 }, () => {
   const sources = [source, source.replace(/^id: .*/m, 'id: second')];
   writeFileSync(

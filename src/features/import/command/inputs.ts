@@ -2,7 +2,7 @@ import { createReadStream, existsSync, readdirSync, realpathSync, statSync } fro
 import { basename, dirname, join, sep } from 'node:path';
 import type { Readable } from 'node:stream';
 import { gunzipSync } from 'node:zlib';
-import { encodingOf } from '../../../protocol/text/encoding.ts';
+import { decodeFile } from '../../../protocol/text/decode-file.ts';
 import { IMPORT_LIMITS, type ImportFile } from '../logic/types.ts';
 
 const MAX_BYTES = IMPORT_LIMITS.characters;
@@ -106,13 +106,14 @@ export async function readInputs(
     const [raw, isChart] = [await readBytes(stream, leftBytes), path.endsWith('.tgz')];
     const bytes = isChart ? raw : unzip(path, raw);
     if ((leftBytes -= bytes.length) < 0) throw new Error(TOO_LARGE);
-    const text = isChart ? bytes.toString('latin1') : new TextDecoder(encodingOf(bytes)).decode(bytes);
+    const { text, problem } = isChart ? { text: bytes.toString('latin1') } : decodeFile(bytes);
     // The command before a pipe may have failed.
     if (path === '-' && paths.size > 1 && text.trim() === '') throw new Error('standard input is empty');
     if (KUSTOMIZATION.test(path)) for (const base of basesOf(path, text)) paths.add(base);
     files.push({
       path: path === '-' ? 'stdin' : path,
       text,
+      ...(problem && { problem }),
       isChosen: chosen.has(path),
       isInFolder: !words.includes(path),
     });

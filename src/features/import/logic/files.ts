@@ -7,6 +7,7 @@ import {
   isRendered,
   mentionsObjects,
 } from './types.ts';
+import { textProblemMessage } from '../../../protocol/text/text-problem.ts';
 import { cleanPath } from '../../../simulation/apimachinery/clean-path.ts';
 import { kustomize } from '../../../simulation/components/kubectl/manifest/kustomize/build.ts';
 import { kustomizationNames } from '../../../simulation/components/kubectl/manifest/kustomize/load.ts';
@@ -25,6 +26,7 @@ export interface Manifests {
   readonly used: readonly ImportFile[];
 }
 
+const YAML_NAME = /(\.(ya?ml|json)|Kustomization)$/;
 const OWN_VALUES = 'A chart runs with its default values. To use these, import the output of `helm template --values`.';
 
 /** Resolves `.` and `..`. The top folder is `.`. */
@@ -87,8 +89,12 @@ export function manifestsIn(
     .map((file) => ({ path: file.path, isImported: isWanted(file) }));
   const used = [...loose, ...given.filter((file) => !files.includes(file))].filter(isWanted);
   const built = folder === undefined ? [] : build(files, folder, problems, (file) => used.push(file));
+  // Charts and generators may include binary files.
+  for (const file of new Set(used))
+    if (file.problem && (loose.includes(file) || YAML_NAME.test(file.path)))
+      problems.push({ path: file.path, line: file.problem.line, message: textProblemMessage(file.problem) });
   return {
-    files: [...loose.filter(isWanted), ...built, ...rendered],
+    files: [...loose.filter((file) => isWanted(file) && !file.problem), ...built, ...rendered],
     kustomizations,
     kustomization: folder,
     otherFiles,

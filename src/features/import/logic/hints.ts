@@ -4,7 +4,6 @@ const CUT_OFF = 'This list is cut off. Save the dump again.';
 
 /** Says what a document that isn't a Kubernetes object is instead, if that is clear. */
 export function hintFor(text: string): string | undefined {
-  if (/\w\0+\w\0/.test(text)) return 'This file seems to be UTF-16 without a byte-order mark. Save it as UTF-8.';
   const miscased = text.match(/^(apiVersion|kind)(?=:)/gim)?.find((key) => key !== 'apiVersion' && key !== 'kind');
   if (miscased) return `\`${miscased}\` has the wrong case. Write \`apiVersion\` and \`kind\`.`;
   if (/^(NAME|NAMESPACE) {2,}[A-Z]/m.test(text)) return "This is kubectl's table output. Add `-o yaml` to the command.";

@@ -5,6 +5,7 @@ import type { ImageProblem } from '../../../diagnosis/signs/images.ts';
 import type { Behavior } from '../../../protocol/behaviors/behavior.ts';
 import type { KubernetesVersion } from '../../../protocol/index.ts';
 import type { SessionFile } from '../../../protocol/sessions/session-file.ts';
+import type { TextProblem } from '../../../protocol/text/text-problem.ts';
 
 export { DEFAULT_STARTUP_SECONDS } from '../../../protocol/behaviors/stand-in.ts';
 export type { FieldPath, ImportProblem, ObjectName };
@@ -25,6 +26,8 @@ export interface ImportFile {
   /** The path within the chosen folder, or a name such as `stdin`. */
   readonly path: string;
   readonly text: string;
+  /** The file isn't clean text. That's an error only if it's used as a manifest. */
+  readonly problem?: TextProblem;
   /** The user asked for this file, so it's imported even beside a kustomization that doesn't list it. */
   readonly isChosen?: boolean;
   /** The user named only its folder, so it may be no manifest at all, such as `package.json`. */

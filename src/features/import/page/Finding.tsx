@@ -1,5 +1,6 @@
 import { useState } from 'react';
 import type { ImportProblem, ImportSummary, Limitation, ObjectName } from '../logic/types.ts';
+import { notTextMessage } from '../../../app/panels/files/file-text.ts';
 import { type Translate, useTexts } from '../../../app/i18n/index.ts';
 import { Button, Glyph, type Tone } from '../../../app/ui/index.ts';
 import type { Skipped } from './read-input.ts';
@@ -42,9 +43,9 @@ export function limitationText(
   return t(key, { detail, version: `v${kubernetesVersion}` });
 }
 
-export const skippedRow = ({ path, reason, line }: Skipped, t: Translate<'importing'>): Row => ({
+export const skippedRow = ({ path, reason, problem }: Skipped, t: Translate<'importing'>): Row => ({
   name: path,
-  text: t(`skipReasons.${reason === 'binary' || reason === 'other' ? reason : 'unreadable'}`, { line: line ?? 1 }),
+  text: problem ? notTextMessage(problem) : t(`skipReasons.${reason === 'other' ? reason : 'unreadable'}`),
 });
 
 export const shorten = (text: string): string =>

@@ -9,11 +9,9 @@ const MANIFEST_NAME = /\.(ya?ml|json|txt)(\.gz)?$|\/Kustomization$/i;
 const KUSTOMIZATION_NAME = /(^|\/)kustomization(\.ya?ml)?$/i;
 const CHART_NAME = /(^|\/)Chart\.yaml$/;
 
-export interface Skipped {
-  readonly path: string;
+export interface Skipped extends Omit<SkippedFile, 'reason'> {
   /** `other`: a text without Kubernetes objects, such as `package.json`. */
   readonly reason: SkippedFile['reason'] | 'other';
-  readonly line?: number;
 }
 
 export interface Input {

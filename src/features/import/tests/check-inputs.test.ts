@@ -6,6 +6,7 @@ import { checkFolder, folderOf } from './run-check.ts';
 
 const web = deployment('ports: [{containerPort: 80}]', '', 'nginx:1.27');
 const wrongPort = service.replace('port: 80', 'port: 80, targetPort: 8080');
+const withAnsiComment = (text: string): Buffer => Buffer.from(`# \xbe\xc8\xb3\xe7\n${text}`, 'latin1');
 const saying = (words: string): unknown => expect.stringContaining(words);
 
 describe('a folder with several kustomizations', () => {
@@ -89,6 +90,11 @@ patches:
     });
   });
 
+  test("exits with 2 if a manifest that it lists isn't text", async () => {
+    const run = await checkFolder(folderOf({ ...files, 'base/app.yaml': withAnsiComment(joined(web, service)) }));
+    expect(run).toMatchObject({ code: 2, out: saying("base/app.yaml can't be read. Line 1 isn't UTF-8 text") });
+  });
+
   test('finds the base of an overlay that is saved as UTF-16', async () => {
     const utf16 = Object.entries(files).map(([name, text]) => [name, Buffer.from(`\ufeff${text}`, 'utf16le')]);
     const [plain, wide] = [folderOf(files), folderOf(Object.fromEntries(utf16))];
@@ -102,6 +108,8 @@ test.each([
   ['no first lines', service.replace(/^apiVersion.*\nkind.*\n/, ''), 'needs apiVersion and kind'],
   ['UTF-16 without a byte-order mark', Buffer.from(service, 'utf16le'), 'UTF-16'],
   ['big-endian UTF-16 without one', Buffer.from(service, 'utf16le').swap16(), 'UTF-16'],
+  ['a comment in a Korean code page', withAnsiComment(service), "Line 1 isn't UTF-8 text"],
+  ['two byte order marks', `\ufeff\ufeff${service}`, 'two byte order marks'],
   ['an array', JSON.stringify([{ apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'a' } }]), 'List'],
   [
     'an array in a later document',
@@ -116,6 +124,20 @@ test.each([
 ])('a manifest in a folder with %s exits with 2', async (_, content, cause) => {
   const { code, out } = await checkFolder(folderOf({ 'app.yaml': web, 'service.yaml': content }));
   expect([code, out]).toEqual([2, expect.stringMatching(new RegExp(`^service\\.yaml:\\d+: .*${cause}`))]);
+});
+
+test("a manifest by itself that isn't text exits with 2", async () => {
+  const folder = folderOf({ 'app.yaml': withAnsiComment(web) });
+  const run = await checkFolder(folder, join(folder, 'app.yaml'));
+  expect(run).toMatchObject({ code: 2, error: saying("app.yaml:1: Line 1 isn't UTF-8 text") });
+});
+
+test("binary files that aren't manifests are skipped, or used by a generator", async () => {
+  const binary = Buffer.from([0x89, 0x50, 0, 0xff]);
+  const files = { 'app.yaml': joined(web, service), 'logo.png': binary, 'cache.json': binary };
+  expect(await checkFolder(folderOf(files))).toMatchObject({ code: 0, out: saying('Skipped 2 files') });
+  const kustomization = 'resources: [app.yaml]\nconfigMapGenerator: [{name: logo, files: [logo.png]}]';
+  expect(await checkFolder(folderOf({ ...files, 'kustomization.yaml': kustomization }))).toMatchObject({ code: 0 });
 });
 
 test('a hidden folder and a linked folder are checked, and a link in a circle is skipped', async () => {

@@ -1,5 +1,5 @@
 import { existsSync, readFileSync, statSync } from 'node:fs';
-import { encodingOf } from '../../../protocol/text/encoding.ts';
+import { cleanText } from '../../../protocol/text/decode-file.ts';
 import { tooLarge } from '../logic/format/file.ts';
 import { MAX_FILE_BYTES } from '../logic/format/images.ts';
 import { problemMessage } from '../logic/format/problems.ts';
@@ -14,10 +14,5 @@ export function textOf(path: string): string {
   if (statSync(path).isDirectory()) throw new Error(`${path} is a folder, but a lesson file is needed here`);
   // UTF-16 takes up to twice the space. The reader checks the exact limit.
   if (statSync(path).size > MAX_FILE_BYTES * 2) throw new Error(problemMessage(tooLarge));
-  const bytes = readFileSync(path);
-  try {
-    return new TextDecoder(encodingOf(bytes), { fatal: true }).decode(bytes);
-  } catch {
-    throw new Error("the file isn't UTF-8; save it as UTF-8");
-  }
+  return cleanText(readFileSync(path), path);
 }

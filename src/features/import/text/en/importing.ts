@@ -38,7 +38,6 @@ export const importing = {
   showMore: 'Show more ({{count}} left)',
   place: '{{path}}, line {{line}}',
   skipReasons: {
-    binary: "Line {{line}} isn't text. If this is a manifest, save it as UTF-8.",
     other: 'It has no Kubernetes objects.',
     unreadable: "It's damaged or can't be read.",
   },

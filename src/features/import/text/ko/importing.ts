@@ -40,7 +40,6 @@ export const importing: Translation<typeof english> = {
   showMore: '더 보기({{count}}개 남음)',
   place: '{{path}} {{line}}번째 줄',
   skipReasons: {
-    binary: '{{line}}번째 줄이 텍스트가 아닙니다. 매니페스트라면 UTF-8로 저장하세요.',
     other: '쿠버네티스 오브젝트가 없습니다.',
     unreadable: '손상되었거나 읽을 수 없습니다.',
   },

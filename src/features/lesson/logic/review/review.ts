@@ -28,9 +28,7 @@ export function reviewFile(source: string, { read, describe, images, refused }: 
     const result = read(text);
     return result.ok ? [] : result.problems;
   };
-  const lines = splitImages(source)
-    .text.replace(/^\uFEFF/, '')
-    .split(/\r\n?|\n/);
+  const lines = splitImages(source).text.split(/\r\n?|\n/);
   const file = splitFile(source, []);
   const sections = file ? sectionsOf(file.body, file.bodyLine, []) : [];
   const problems = problemsIn(source);

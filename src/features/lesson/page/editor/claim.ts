@@ -1,16 +1,14 @@
+import { fileText } from '../../../../app/panels/files/file-text.ts';
 import type { FileSource } from '../../../../app/ui/dropped-files.ts';
-import { encodingOf } from '../../../../protocol/text/encoding.ts';
 import { isLessonText } from '../../../../protocol/teaching/lesson-text.ts';
 import { IMAGE_FILE } from '../../logic/format/images.ts';
 import { openLessonFiles } from './pick.ts';
 
 const SNIFFED_BYTES = 65_536;
 
-/** Decodes loosely, so that a lesson in a legacy encoding gets the lesson's error. */
-async function isLesson(file: File): Promise<boolean> {
-  const bytes = new Uint8Array(await file.slice(0, SNIFFED_BYTES).arrayBuffer());
-  return isLessonText(new TextDecoder(encodingOf(bytes)).decode(bytes));
-}
+/** Ignores a text problem, because the slice may end inside a character. Opening the lesson reports a real one. */
+const isLesson = async (file: File): Promise<boolean> =>
+  isLessonText((await fileText(file.slice(0, SNIFFED_BYTES))).text);
 
 /** Opens the files if all but the images are lessons, whatever their names. Resolves to whether they are. */
 export async function claimLesson(sources: readonly FileSource[]): Promise<boolean> {

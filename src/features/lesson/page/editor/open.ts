@@ -5,7 +5,7 @@ import type { Lesson } from '../../logic/lesson.ts';
 import { excessOf } from '../../../../protocol/index.ts';
 import { addOwnLesson } from '../course/own-lessons.ts';
 import { translate, type Translate } from '../../../../app/i18n/index.ts';
-import { fileText } from '../../../../app/panels/files/file-text.ts';
+import { fileText, notTextMessage } from '../../../../app/panels/files/file-text.ts';
 import { navigate, pageState, store } from '../../../../app/state/index.ts';
 import { withImageFiles } from './add-images.ts';
 import { replaceDrafts, type LessonFiles } from './drafts.ts';
@@ -13,7 +13,7 @@ import { readFiles } from './reading.ts';
 import { showLesson } from '../open/activity.ts';
 import { editorTexts } from '../../text/index.ts';
 
-type Refusal = 'empty' | 'tooLarge' | 'encoding' | 'unreadable' | 'several' | 'onlyTranslation' | 'link';
+type Refusal = 'empty' | 'tooLarge' | 'unreadable' | 'several' | 'onlyTranslation' | 'link';
 
 async function texts(): Promise<Translate<'lessonEditor'>> {
   await editorTexts.load();
@@ -21,10 +21,9 @@ async function texts(): Promise<Translate<'lessonEditor'>> {
 }
 
 /** Tells the user why a lesson wasn't opened. */
-export async function refuse(reason: Refusal, { file = '', line = 1 } = {}): Promise<undefined> {
+export async function refuse(reason: Refusal, { file = '' } = {}): Promise<undefined> {
   const message = (await texts())(`refused.${reason}`, {
     file,
-    line,
     limit: MAX_LESSON_BYTES / 1_024,
     images: MAX_IMAGE_BYTES / 1_024,
   });
@@ -72,7 +71,8 @@ export async function offerLesson(source: string): Promise<void> {
 export async function textOf(blob: Blob, file: string): Promise<string | undefined> {
   const read = await fileText(blob).catch(() => undefined);
   if (!read) return refuse('unreadable', { file });
-  return 'line' in read ? refuse('encoding', { file, line: read.line }) : read.text;
+  if (!read.problem) return read.text;
+  return void store().tell({ tone: 'error', key: 'refused', params: { message: notTextMessage(read.problem, file) } });
 }
 
 function translates(text: string): boolean {

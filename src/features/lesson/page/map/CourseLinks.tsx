@@ -9,6 +9,7 @@ import { lazy, lazyAction } from '../../../../app/ui/lazy.tsx';
 import { saveProgress, progress, PROGRESS_FILE, progressText, readProgress } from '../progress/progress.ts';
 import { allUnfinished } from '../progress/stored-unfinished.ts';
 import { claimFiles } from '../../../../app/panels/files/claim-files.ts';
+import { fileText, notTextMessage } from '../../../../app/panels/files/file-text.ts';
 
 const GlossaryDialog = lazy(() =>
   import('../../../../app/guide/glossary/GlossaryDialog.tsx').then((module) => module.GlossaryDialog),
@@ -26,10 +27,12 @@ export function CourseLinks() {
   const [showsGlossary, setShowsGlossary] = useState(false);
   const load = async (file: File | undefined): Promise<void> => {
     if (!file || (await claimFiles([file]))) return;
-    const text = file.size < MAX_FILE_BYTES ? await file.text() : undefined;
-    const loaded = text === undefined ? undefined : readProgress(text);
+    const { text, problem } = file.size < MAX_FILE_BYTES ? await fileText(file) : {};
+    const loaded = text === undefined || problem ? undefined : readProgress(text);
     if (loaded) return void saveProgress(loaded);
-    const message = t(text?.trim() === '' ? 'course.emptyFile' : 'course.badFile', { file: file.name });
+    const message = problem
+      ? notTextMessage(problem, file.name)
+      : t(text?.trim() === '' ? 'course.emptyFile' : 'course.badFile', { file: file.name });
     store().tell({ tone: 'error', key: 'refused', params: { message } });
   };
   return (

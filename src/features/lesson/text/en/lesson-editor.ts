@@ -96,8 +96,6 @@ export const lessonEditor = {
   refused: {
     empty: '{{file}} is empty.',
     tooLarge: "The lesson wasn't opened, because it is larger than {{limit}} KB, or its images than {{images}} KB.",
-    encoding:
-      "{{file}}, line {{line}}: this isn't UTF-8 text. If it is an archive, unpack it first. Otherwise, save the file as UTF-8 and open it again.",
     unreadable: "{{file}} couldn't be read. Open it again.",
     several: 'Open one lesson at a time: NAME.md, with its translation NAME.ko.md and its images if it has any.',
     onlyTranslation: 'This is a translation. Open it together with the original lesson.',

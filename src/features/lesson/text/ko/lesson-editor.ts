@@ -98,8 +98,6 @@ export const lessonEditor: Translation<typeof english> = {
   refused: {
     empty: '{{file}} 파일이 비어 있습니다.',
     tooLarge: '레슨이 {{limit}}KB보다 크거나 이미지가 {{images}}KB보다 커서 열지 않았습니다.',
-    encoding:
-      '{{file}} {{line}}번째 줄: UTF-8 텍스트가 아닙니다. 압축 파일이면 먼저 압축을 풀고, 아니면 파일을 UTF-8로 저장한 뒤 다시 여세요.',
     unreadable: '{{file}} 파일을 읽지 못했습니다. 다시 여세요.',
     several: '레슨은 한 번에 하나만 열 수 있습니다. NAME.md를 열고, 번역(NAME.ko.md)과 이미지가 있으면 함께 여세요.',
     onlyTranslation: '번역 파일입니다. 원본 레슨과 함께 여세요.',
