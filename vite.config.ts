@@ -231,7 +231,8 @@ export default defineConfig({
       output: { codeSplitting: { groups: initialChunks } },
     },
     modulePreload: { polyfill: false },
-    chunkSizeWarningLimit: 900,
+    // The largest chunk has the texts of lessons/earlier, which compress to a seventh.
+    chunkSizeWarningLimit: 2_000,
   },
   server: { host: '127.0.0.1', port: 5173 },
   preview: { host: '127.0.0.1' },

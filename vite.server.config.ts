@@ -59,6 +59,8 @@ const otherFiles: Plugin = {
 export default defineConfig(() =>
   mergeConfig(nodeProgram({ cli: 'src/hosts/node/cli.ts', library: 'src/library/index.ts' }, server), {
     plugins: [bundled.plugin(), importSharedChunks(readdirSync(join(dist, 'assets'))), portable, otherFiles],
+    // On Node.js, the browser entry includes the tables of legacy code pages, which nothing here decodes.
+    resolve: { alias: { '@exodus/bytes/encoding-browser.js': '@exodus/bytes/encoding-lite.js' } },
     build: {
       // Comments and long names add several hundred KB to the packed file. Function names stay, for stack traces.
       rolldownOptions: { output: { comments: false, minify: { compress: true, mangle: { keepNames: true } } } },
