@@ -12,7 +12,7 @@ test.each([
   ['little-endian UTF-16', (value: string) => utf16(`\uFEFF${value}`)],
   ['big-endian UTF-16', (value: string) => utf16(`\uFEFF${value}`).swap16()],
 ])('%s is read, also if it really contains U+FFFD or U+FEFF', (_, encode) => {
-  for (const value of ['', text, `${text}echo \uFFFD \uFEFF`])
+  for (const value of ['', text, `${text}echo \uFFFD\n\uFEFF`])
     expect(decodeFile(encode(value))).toEqual({ text: value });
 });
 
@@ -23,8 +23,9 @@ test.each([
   ['half of a surrogate pair', [utf16('\uFEFFa\n\uD83Db')], 'invalidBytes', 2],
   ['UTF-16 without a mark', [utf16(text)], 'nul', 1],
   ['UTF-16 that was appended to UTF-8', [utf8(text), utf16(text)], 'nul', 3],
-  ['two marks', [utf8(`\uFEFF\uFEFF${text}`)], 'twoMarks', 1],
-  ['two marks in UTF-16', [utf16(`\uFEFF\uFEFF${text}`)], 'twoMarks', 1],
+  ['two marks', [utf8(`\uFEFF\uFEFF${text}`)], 'extraMark', 1],
+  ['two marks in UTF-16', [utf16(`\uFEFF\uFEFF${text}`)], 'extraMark', 1],
+  ['the mark of a joined file', [utf8(`\uFEFF---\n${text}`), utf8(`\uFEFF---\n${text}`)], 'extraMark', 4],
 ])('%s is a problem', (_, parts, cause, line) => {
   expect(decodeFile(Buffer.concat(parts)).problem).toEqual({ cause, line });
 });

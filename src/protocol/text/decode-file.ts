@@ -7,6 +7,9 @@ export interface DecodedFile {
   readonly problem?: TextProblem;
 }
 
+/** Joining two YAML files leaves the second one's mark before its `---`. Elsewhere, U+FEFF may be part of stored work. */
+const UNCLEAN = /^\uFEFF|(?<=\n)\uFEFF---|[\0\uFFFD]/;
+
 /**
  * A file can really contain U+FFFD, which also stands for invalid bytes. This turns the real ones into U+FFFC, in UTF-8
  * and in UTF-16, and makes no sequence valid or invalid.
@@ -21,9 +24,9 @@ const maskReplacementCharacters = (bytes: Uint8Array): Uint8Array =>
 export function decodeFile(bytes: Uint8Array): DecodedFile {
   const text = legacyHookDecode(bytes);
   const masked = text.includes('\uFFFD') ? legacyHookDecode(maskReplacementCharacters(bytes)) : text;
-  const found = /^\uFEFF|[\0\uFFFD]/.exec(masked);
+  const found = UNCLEAN.exec(masked);
   if (!found) return { text };
-  const cause = found[0] === '\0' ? 'nul' : found[0] === '\uFFFD' ? 'invalidBytes' : 'twoMarks';
+  const cause = found[0] === '\0' ? 'nul' : found[0] === '\uFFFD' ? 'invalidBytes' : 'extraMark';
   return { text, problem: { cause, line: text.slice(0, found.index).split(/\r\n?|\n/).length } };
 }
 

@@ -52,7 +52,7 @@ test('gives up on a huge folder, and can be canceled', async () => {
 
 test.each([
   [['a: 1\n# ', Uint8Array.of(0xbe, 0xc8)], "a.yaml: Line 2 isn't UTF-8 text."],
-  [['\uFEFF\uFEFFa: 1'], 'a.yaml: Line 1 starts with two byte order marks'],
+  [['\uFEFF\uFEFFa: 1'], 'a.yaml: Line 1 starts with a second byte order mark'],
 ])("the Manifest panel says why a file isn't text: %#", async (parts, message) => {
   expect(await readDropped([new File(parts, 'a.yaml')])).toEqual({ refusal: expect.stringContaining(message) });
 });

@@ -109,7 +109,7 @@ test.each([
   ['UTF-16 without a byte-order mark', Buffer.from(service, 'utf16le'), 'UTF-16'],
   ['big-endian UTF-16 without one', Buffer.from(service, 'utf16le').swap16(), 'UTF-16'],
   ['a comment in a Korean code page', withAnsiComment(service), "Line 1 isn't UTF-8 text"],
-  ['two byte order marks', `\ufeff\ufeff${service}`, 'two byte order marks'],
+  ['the marks of two joined files', `\ufeff---\n${service}\n`.repeat(2), 'second byte order mark'],
   ['an array', JSON.stringify([{ apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'a' } }]), 'List'],
   [
     'an array in a later document',
