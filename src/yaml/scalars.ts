@@ -1,4 +1,5 @@
-import { binaryText } from './binary.ts';
+import { fromBase64 } from '@exodus/bytes/base64.js';
+import { utf8toStringLoose } from '@exodus/bytes/utf8.js';
 import { YamlError } from './error.ts';
 import { BEYOND_64_BITS } from './go-number.ts';
 import { CORE_TAGS, type ScalarNode } from './nodes.ts';
@@ -69,9 +70,12 @@ export function scalarOf({ text, plain, tag, start }: ScalarNode): Scalar {
   if (tag === undefined) return plain ? resolvePlain(text) : text;
   const type = tag.startsWith(CORE_TAGS) ? tag.slice(CORE_TAGS.length) : '';
   if (type === 'binary') {
-    const decoded = binaryText(text);
-    if (decoded === undefined) throw new YamlError('!!binary value contains invalid base64 data', start);
-    return decoded;
+    const digits = text.replace(/[\r\n]/g, '');
+    if (digits.length % 4 !== 0 || !/^[A-Za-z0-9+/]*={0,2}$/.test(digits))
+      throw new YamlError('!!binary value contains invalid base64 data', start);
+    // Like Go, this ignores the unused bits before the padding.
+    const bytes = fromBase64(digits.replaceAll('=', 'A'));
+    return utf8toStringLoose(bytes.subarray(0, bytes.length - digits.slice(-2).split('=').length + 1));
   }
   if (!typed.has(type) || type === 'str' || (type === 'timestamp' && isTime(text))) return text;
   const value = resolvePlain(text);

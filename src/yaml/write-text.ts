@@ -1,3 +1,4 @@
+import { utf8fromStringLoose } from '@exodus/bytes/utf8.js';
 import { isBase60, isTime, resolvePlain } from './scalars.ts';
 
 /** How wide a line may get before it is folded at a space. */
@@ -20,10 +21,7 @@ const lineBreak = /[\n\r\x85\u2028\u2029]/;
  */
 const special = /[^\n\x20-\x7e\xa0-\u2027\u202a-\ud7ff\ue000-\ufefe\uff00-\ufffd]/;
 
-export const isLongKey = (key: string): boolean => lineBreak.test(key) || byteLength(key) > LONGEST_KEY;
-
-const byteLength = (text: string): number =>
-  [...text].reduce((sum, rune) => sum + (rune < '\x80' ? 1 : rune < '\u0800' ? 2 : rune.length === 1 ? 3 : 4), 0);
+export const isLongKey = (key: string): boolean => lineBreak.test(key) || utf8fromStringLoose(key).length > LONGEST_KEY;
 
 /** Writes a string in the plainest style that reads back as the same string. */
 export function writtenText(text: string, place: TextPlace): string {
@@ -111,6 +109,8 @@ function escaped(rune: string): string {
   const short = shortEscapes.get(rune);
   if (short !== undefined) return short;
   if (!special.test(rune)) return rune;
+  // A lone surrogate stands for a byte that isn't valid UTF-8.
+  if (/\p{Cs}/u.test(rune)) return '\ufffd';
   const code = rune.codePointAt(0)!;
   const [letter, length] = code <= 0xff ? ['x', 2] : code <= 0xffff ? ['u', 4] : ['U', 8];
   return `\\${letter}${code.toString(16).toUpperCase().padStart(length, '0')}`;

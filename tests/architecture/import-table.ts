@@ -18,6 +18,8 @@ const versions = 'simulation/versions';
 const ground = [versions, 'simulation/loading', 'simulation/engine', 'simulation/apimachinery', 'simulation/contracts'];
 const world = [...ground, 'yaml', 'simulation/linux', 'simulation/kinds', 'simulation/client-go'];
 const types = ['kubernetes-types'];
+/** Encodings and hashes, which every room may use. */
+const everywhere = ['@exodus/bytes', '@noble/hashes'];
 /** What a component shows of itself has one type, for it and for the page. */
 const shown = ['protocol/insides'];
 const ui = [...types, 'react', 'react-dom', 'i18next', 'framer-motion', 'radix-ui', 'zustand', 'lucide-react'];
@@ -60,7 +62,7 @@ export const importTable: readonly Room[] = [
   {
     room: 'simulation/apimachinery',
     mayImport: ['simulation/apimachinery/duration', 'simulation/loading', versions],
-    packages: [...types, 're2js', 'fflate', 'pako'],
+    packages: [...types, 're2js', 'fflate', 'pako', 'diff'],
   },
   { room: 'simulation/contracts', mayImport: [], typesOnly: [versions], packages: types },
   { room: 'simulation/linux', mayImport: ['simulation/engine'], typesOnly: shown, packages: [] },
@@ -81,7 +83,7 @@ export const importTable: readonly Room[] = [
   {
     room: 'simulation/components/helm',
     mayImport: [...world, 'simulation/components/kubectl'],
-    packages: [...types, '@noble/hashes', 'fflate', 'semver'],
+    packages: [...types, 'fflate', 'semver'],
   },
   { room: 'simulation/components/*', mayImport: world, typesOnly: shown, packages: types },
   { room: 'simulation/outside/*', mayImport: world, typesOnly: shown, packages: types },
@@ -103,7 +105,7 @@ export const importTable: readonly Room[] = [
   },
   { room: 'read-cluster', mayImport: ['protocol', 'simulation/apimachinery'], typesOnly: ['world'], packages: types },
   { room: 'world', mayImport: ['protocol', 'read-cluster'], packages: ['zustand/vanilla'] },
-  // It evaluates NetworkPolicies with the network plugin's rules, and takes only base64 and tolerations from the kinds.
+  // It evaluates NetworkPolicies with the network plugin's rules, and takes only tolerations from the kinds.
   {
     room: 'diagnosis',
     mayImport: [
@@ -366,7 +368,7 @@ function covers(pattern: string, imported: { readonly row: Room; readonly name: 
 /** What stands against a file's use of a package, or undefined. */
 export function packageObjection(from: string, specifier: string): string | undefined {
   const { row, name } = roomOf(from);
-  const allowed = row.packages.some(
+  const allowed = [...row.packages, ...everywhere].some(
     (known) => specifier === known || specifier.startsWith(known.endsWith(':') ? known : `${known}/`),
   );
   return allowed ? undefined : `${name || 'main.tsx'} may not use ${specifier}`;

@@ -71,7 +71,7 @@ const rules: Readonly<Record<string, Rule>> = {
   },
   encoders: {
     use: 'one of the existing kinds of link, or add the new one to the next rule and to tests/exports.tsx',
-    pattern: /\b(packText|toBase64Url|toBase64|btoa|deflateSync|zlibSync|gzipSync|CompressionStream)\b/,
+    pattern: /\b(packText|toBase64url|toBase64|btoa|deflateSync|zlibSync|gzipSync|CompressionStream)\b/,
     onlyIn: [
       'app/export/imported-values.ts',
       // It encodes only the page's own fonts.

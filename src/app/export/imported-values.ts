@@ -1,3 +1,5 @@
+import { toBase64 } from '@exodus/bytes/base64.js';
+import { utf8fromStringLoose } from '@exodus/bytes/utf8.js';
 import type { Behavior } from '../../protocol/behaviors/behavior.ts';
 import type { LoggedCommand, SessionFile, SimulationCommand } from '../../protocol/index.ts';
 import { LAST_APPLIED } from '../../read-cluster/objects.ts';
@@ -146,7 +148,8 @@ export class ImportedValues {
       if (Array.isArray(env)) for (const one of env.filter(isFields)) change(one, 'value', String(one['name']));
       if (kind === 'ConfigMap' && this.configMaps.has(keyOf(fields))) {
         for (const key of Object.keys(fieldsOf(data))) change(data as Fields, key, key);
-        for (const key of Object.keys(fieldsOf(binaryData))) change(binaryData as Fields, key, key, btoa);
+        for (const key of Object.keys(fieldsOf(binaryData)))
+          change(binaryData as Fields, key, key, (text) => toBase64(utf8fromStringLoose(text)));
       }
       const copy = typeof applied === 'string' ? parse(applied) : undefined;
       if (copy === undefined) continue;

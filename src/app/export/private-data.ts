@@ -1,3 +1,5 @@
+import { decodeBase64 } from '../../simulation/apimachinery/base64.ts';
+import { readableText } from '../../simulation/apimachinery/binary.ts';
 import type { LoggedCommand, SimulationCommand } from '../../protocol/index.ts';
 import { holdsCredential, mentionsCredential } from '../../protocol/commands/credentials.ts';
 import { mayContainSecret, mentionsSecret } from '../../protocol/commands/secret-commands.ts';
@@ -82,19 +84,11 @@ function storedSecrets(): Promise<readonly string[]> {
   });
 }
 
-function decoded(base64: string): string {
-  try {
-    return new TextDecoder().decode(Uint8Array.from(atob(base64), (char) => char.charCodeAt(0))).trim();
-  } catch {
-    return '';
-  }
-}
-
 /** The open cluster's Secrets that have a value in one of the texts, such as a command line in a picture. */
 function quotedSecrets(texts: readonly string[]): string[] {
   const { world } = store();
   const isQuoted = (base64: string): boolean => {
-    const value = decoded(base64);
+    const value = readableText(decodeBase64(base64)).trim();
     return value.length >= MIN_VALUE_LENGTH && texts.some((text) => text.includes(value) || text.includes(base64));
   };
   return world.byResource

@@ -1,6 +1,6 @@
 import type { Container, PodSpec } from 'kubernetes-types/core/v1.d.ts';
+import { decodeBase64 } from '../../simulation/apimachinery/base64.ts';
 import type { KubeObject } from '../../simulation/apimachinery/meta.ts';
-import { decodeBase64 } from '../../simulation/kinds/base64.ts';
 
 /** The objects of the files, or of a running cluster. */
 export interface Objects {

@@ -1,4 +1,4 @@
-import { byteString, utf8Length } from './utf8.ts';
+import { byteLength, bytesOfContent } from './binary.ts';
 
 /** A file or directory in an archive. `path` has no leading or trailing slash. */
 export interface ArchiveMember {
@@ -11,21 +11,21 @@ export const BLOCK = 512;
 const MODE = { file: '0000644', directory: '0000755' };
 
 /**
- * Packs members into a tar archive held in a string. Sizes count UTF-8 bytes, since text is transferred as UTF-8. A
- * name over 99 bytes gets GNU's long-name header. Source: POSIX.1-1988, ustar interchange format.
+ * Packs members into the content of a tar archive. A name over 99 bytes gets GNU's long-name header.
+ * Source: POSIX.1-1988, ustar interchange format.
  */
 export function packArchive(members: readonly ArchiveMember[]): string {
   return `${members.map(pack).join('')}${'\0'.repeat(2 * BLOCK)}`;
 }
 
 function pack(member: ArchiveMember): string {
-  if (utf8Length(member.path) < 100) return packEntry(member, member.isDirectory ? '5' : '0');
+  if (byteLength(member.path) < 100) return packEntry(member, member.isDirectory ? '5' : '0');
   const longName = packEntry({ path: '././@LongLink', isDirectory: false, content: `${member.path}\0` }, 'L');
   return longName + pack({ ...member, path: 'long-name' });
 }
 
 function packEntry({ path, isDirectory, content }: ArchiveMember, type: string): string {
-  const size = isDirectory ? 0 : utf8Length(content);
+  const size = isDirectory ? 0 : byteLength(content);
   const parts = [
     padded(isDirectory ? `${path}/` : path, 100),
     `${isDirectory ? MODE.directory : MODE.file}\0`,
@@ -43,11 +43,10 @@ function packEntry({ path, isDirectory, content }: ArchiveMember, type: string):
     padded('', 16),
     padded('', 167),
   ];
-  const header = parts.join('');
-  const sum = [...byteString(header)].reduce((total, byte) => total + byte.charCodeAt(0), 0);
+  const sum = bytesOfContent(parts.join('')).reduce((total, byte) => total + byte, 0);
   parts[6] = `${octal(sum, 6)}\0 `;
   return `${parts.join('')}${isDirectory ? '' : content}${'\0'.repeat((BLOCK - (size % BLOCK)) % BLOCK)}`;
 }
 
 const octal = (value: number, digits: number): string => value.toString(8).padStart(digits, '0');
-const padded = (text: string, bytes: number): string => text + '\0'.repeat(Math.max(0, bytes - utf8Length(text)));
+const padded = (text: string, bytes: number): string => text + '\0'.repeat(Math.max(0, bytes - byteLength(text)));

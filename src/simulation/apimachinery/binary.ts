@@ -1,37 +1,71 @@
-import { strFromU8, strToU8 } from 'fflate';
-import { fitsBytes, looksBinary } from './utf8.ts';
+import { utf8fromStringLoose, utf8toString, utf8toStringLoose } from '@exodus/bytes/utf8.js';
 
-// Files and pipes hold strings. Valid UTF-8 is stored as its text, and other data with one character per byte.
+// Files, pipes and variables hold their bytes as a string, called content. Valid UTF-8 is stored as its text. In other
+// data, each byte from 0x80 to 0xFF is a raw byte: a lone surrogate from U+DC80 to U+DCFF, as in Python's
+// `surrogateescape`. Text and raw bytes can be mixed, so concatenating contents concatenates their bytes.
 
-/** Converts bytes to the content of a file. A byte order mark is kept. */
-export function contentOf(bytes: Uint8Array): string {
-  const hasMark = bytes[0] === 0xef && bytes[1] === 0xbb && bytes[2] === 0xbf;
-  const text = (hasMark ? '\ufeff' : '') + strFromU8(bytes);
-  if (!text.includes('\ufffd')) return text;
-  const again = strToU8(text);
-  return again.length === bytes.length && again.every((byte, i) => byte === bytes[i]) ? text : strFromU8(bytes, true);
+/** `String.fromCharCode` takes a limited number of arguments. */
+const CHUNK_BYTES = 8_192;
+
+const codeOf = (byte: number): number => (byte < 0x80 ? byte : 0xdc00 + byte);
+
+export const contentOfByte = (byte: number): string => String.fromCharCode(codeOf(byte));
+
+export const hasRawBytes = (content: string): boolean => /[\udc80-\udcff]/u.test(content);
+
+function rawContentOf(bytes: Uint8Array): string {
+  let content = '';
+  for (let at = 0; at < bytes.length; at += CHUNK_BYTES) {
+    const codes = new Array<number>(Math.min(CHUNK_BYTES, bytes.length - at));
+    for (let i = 0; i < codes.length; i++) codes[i] = codeOf(bytes[at + i]!);
+    content += String.fromCharCode(...codes);
+  }
+  return content;
 }
+
+function lowBytesOf(characters: string): Uint8Array {
+  const bytes = new Uint8Array(characters.length);
+  for (let i = 0; i < bytes.length; i++) bytes[i] = characters.charCodeAt(i);
+  return bytes;
+}
+
+/** Converts bytes to content without loss. A byte order mark is kept. */
+export function contentOf(bytes: Uint8Array): string {
+  try {
+    return utf8toString(bytes);
+  } catch {
+    return rawContentOf(bytes);
+  }
+}
+
+/** Reverses `contentOf`. */
+export const bytesOfContent = (content: string): Uint8Array =>
+  hasRawBytes(content) ? lowBytesOf(splitBytes(content)) : utf8fromStringLoose(content);
+
+/** The same content with one character for each byte, so that it can be measured and cut like a Go string. */
+export const splitBytes = (content: string): string =>
+  content.replace(/[^\0-\x7f\udc80-\udcff]+/gu, (text) => rawContentOf(utf8fromStringLoose(text)));
+
+/** Reverses `splitBytes`: content whose bytes are valid UTF-8 becomes text. */
+export const joinBytes = (content: string): string =>
+  hasRawBytes(content) ? contentOf(bytesOfContent(content)) : content;
+
+export const byteLength = (content: string): number => bytesOfContent(content).length;
+
+/** Content as a terminal, JSON or YAML shows it, with U+FFFD for bytes that aren't valid UTF-8. */
+export const readableText = (content: string): string =>
+  hasRawBytes(content) ? utf8toStringLoose(bytesOfContent(content)) : content;
 
 /**
- * Reverses `contentOf`. Differs: data that is neither UTF-8 nor has control characters, such as Latin-1 text, becomes
- * UTF-8 when it's compressed, hashed or encoded.
+ * Converts a file in a command to content. Commands are stored, and may hold a binary file as Latin-1, with one
+ * character per byte. Such a file has control characters that text doesn't, and its bytes aren't valid UTF-8.
  */
-export function bytesOfContent(content: string): Uint8Array {
-  const raw = looksBinary(content) ? strToU8(content, true) : undefined;
-  return raw && contentOf(raw) === content ? raw : strToU8(content);
+export function contentOfStored(text: string): string {
+  if (/[\u0100-\uffff]/.test(text) || !/[^\t-\r\x1b -\x7e\xa0-\xff]/.test(text)) return joinBytes(text);
+  const content = contentOf(lowBytesOf(text));
+  return hasRawBytes(content) ? content : text;
 }
 
-/** The two ways in which a content may stand for bytes: as UTF-8, and with one character per byte. */
-export const readingsOf = (content: string): Uint8Array[] =>
-  fitsBytes(content) && /[\x80-\xff]/.test(content) ? [strToU8(content), strToU8(content, true)] : [strToU8(content)];
-
-/** The bytes of a file's content, with one character for each. */
-export const binaryString = (content: string): string => strFromU8(bytesOfContent(content), true);
-
-// Browsers and Node.js both have it, but the simulation includes the types of neither.
-declare function btoa(binary: string): string;
-
-/** Encodes a string that has one character for each byte. */
-export const bytesBase64 = (bytes: string): string => btoa(bytes);
-
-export const contentBase64 = (content: string): string => bytesBase64(binaryString(content));
+/** Reverses `contentOfStored`. Text that would be mistaken for a binary file is written as raw bytes. */
+export const storedText = (content: string): string =>
+  contentOfStored(content) === content ? content : splitBytes(content);

@@ -1,3 +1,5 @@
+import { hasRawBytes } from './binary.ts';
+
 /** A value as in a manifest, with the name of its Go struct in the API's schemas. */
 export type GoSource = readonly [struct: string, value: unknown];
 
@@ -35,7 +37,7 @@ function escapeRune(rune: string): string {
   const short = shortEscapes.get(rune);
   if (short !== undefined) return short;
   const code = rune.codePointAt(0) ?? 0;
-  if (code < 0x20 || code === 0x7f) return `\\x${code.toString(16).padStart(2, '0')}`;
+  if (code < 0x20 || code === 0x7f || hasRawBytes(rune)) return `\\x${(code & 0xff).toString(16).padStart(2, '0')}`;
   return /^[\p{L}\p{M}\p{N}\p{P}\p{S} ]$/u.test(rune) ? rune : `\\u${code.toString(16).padStart(4, '0')}`;
 }
 

@@ -1,4 +1,4 @@
-import { gzipSync, strFromU8, strToU8 } from 'fflate';
+import { gzipSync } from 'fflate';
 import {
   Z_BUF_ERROR,
   Z_NO_FLUSH,
@@ -9,7 +9,7 @@ import {
   zlibInflateReset,
   ZStream,
 } from 'pako';
-import { bytesOfContent, contentOf } from './binary.ts';
+import { bytesOfContent, contentOf, contentOfStored } from './binary.ts';
 import { limitMessage } from './limit-error.ts';
 
 export const MAX_UNPACKED_BYTES = 16_000_000;
@@ -28,7 +28,6 @@ export const goGzipErrors: Readonly<Record<GzipProblem, string>> = {
   'too-large': TOO_LARGE,
 };
 
-const MAGIC = '\x1f\x8b';
 /** zlib's `windowBits` for the gzip format. */
 const GZIP_WINDOW = 31;
 const FIRST_BUFFER_BYTES = 16_384;
@@ -37,11 +36,12 @@ const trailerProblems: Readonly<Record<string, GzipProblem>> = {
   'incorrect length check': 'length',
 };
 
-export const isGzip = (content: string): boolean => content.startsWith(MAGIC);
+/** Includes gzip data as Latin-1 text, which a saved Secret or base64 text may decode to. */
+export const isGzip = (content: string): boolean => /^\x1f[\udc8b\x8b]/.test(content);
 
 /** Returns valid gzip data. Differs: `gzip`, `tar -z` and `helm package` don't make files smaller. */
 export const gzipContent = (content: string): string =>
-  strFromU8(gzipSync(bytesOfContent(content), { level: 0, mtime: 0 }), true);
+  contentOf(gzipSync(bytesOfContent(content), { level: 0, mtime: 0 }));
 
 /**
  * Unpacks all members of gzip data, and checks each one's CRC and length. Anything after the last one is ignored. With
@@ -55,16 +55,16 @@ export function gunzipContent(
   // Under the earlier rules, `gzip` only put three bytes before a text, and a saved command may contain such data.
   if (skipsInputChecks && data[3] >= ' ') return { content: data.slice(3) };
   const stream = new ZStream();
-  const problem = inflateAll(stream, data, maxBytes);
+  const problem = inflateAll(stream, bytesOfContent(data[1] === '\x8b' ? contentOfStored(data) : data), maxBytes);
   if (problem === 'too-large') return { content: '', problem };
   const content = contentOf(stream.output.subarray(0, stream.next_out));
   return skipsInputChecks && content !== '' ? { content } : { content, problem };
 }
 
 /** fflate doesn't check the trailer, or report where a member ends, so this uses pako's port of zlib. */
-function inflateAll(stream: ZStream, data: string, maxBytes: number): GzipProblem | undefined {
+function inflateAll(stream: ZStream, data: Uint8Array, maxBytes: number): GzipProblem | undefined {
   zlibInflateInit2(stream, GZIP_WINDOW);
-  stream.input = strToU8(data, true);
+  stream.input = data;
   stream.avail_in = data.length;
   stream.output = new Uint8Array(0);
   for (;;) {
@@ -79,7 +79,7 @@ function inflateAll(stream: ZStream, data: string, maxBytes: number): GzipProble
     if (status === Z_BUF_ERROR) return 'truncated';
     if (status === Z_OK) continue;
     if (status !== Z_STREAM_END) return trailerProblems[stream.msg] ?? 'corrupt';
-    if (!data.startsWith(MAGIC, stream.next_in)) return undefined;
+    if (data[stream.next_in] !== 0x1f || data[stream.next_in + 1] !== 0x8b) return undefined;
     zlibInflateReset(stream);
   }
 }

@@ -1,4 +1,4 @@
-import { contentOf, readingsOf } from './binary.ts';
+import { bytesOfContent, contentOf } from './binary.ts';
 import { goGzipErrors, gunzipContent, type GzipProblem, isGzip } from './gzip.ts';
 import { type ArchiveMember, BLOCK } from './archive.ts';
 
@@ -43,12 +43,7 @@ interface UnpackOptions {
 /** Reads a tar archive, which may be compressed with gzip. */
 export function unpackArchive(archive: string, options: UnpackOptions = {}): Unpacked {
   const { content, problem } = isGzip(archive) ? gunzipContent(archive, options) : { content: archive };
-  if (problem) return { members: [], skipped: [], bytes: 0, problem };
-  // An archive consists of whole blocks, which tells whether a character such as `é` is one byte or two.
-  const results = readingsOf(content)
-    .sort((a, b) => Math.sign(a.length % BLOCK) - Math.sign(b.length % BLOCK))
-    .map((bytes) => readTar(bytes, options));
-  return results.find((one) => !one.problem) ?? results.find((one) => one.problem === 'short') ?? results[0];
+  return problem ? { members: [], skipped: [], bytes: 0, problem } : readTar(bytesOfContent(content), options);
 }
 
 function readTar(tar: Uint8Array, { skipsInputChecks: skipsChecks, keepsDot }: UnpackOptions): Unpacked {

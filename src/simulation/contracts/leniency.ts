@@ -98,6 +98,8 @@ export interface ProgramLeniency {
   readonly misreadsInitScripts?: boolean;
   /** `docker login` takes `-p -` as the password, and prompts for an empty `-u` or `-p`. Each changes what it reads. */
   readonly misreadsLoginFlags?: boolean;
+  /** `base64` and `sha256sum` take bytes without a control character for Latin-1 text, which changes random passwords. */
+  readonly encodesBytesAsText?: boolean;
   /** CoreDNS uses its usual configuration, whatever its Corefile says. */
   readonly ignoresCorefile?: boolean;
   /** On the user's machine, `etcdutl snapshot restore` restores the cluster even with `--data-dir`. */

@@ -1,3 +1,5 @@
+import { bytesToHex } from '@noble/hashes/utils.js';
+
 type Attributes = Readonly<Record<string, string | number | undefined>>;
 
 export interface Box {
@@ -56,7 +58,7 @@ export class Drawing {
       this.context.fillStyle = css;
       this.context.fillRect(0, 0, 1, 1);
       const { data } = this.context.getImageData(0, 0, 1, 1);
-      const hex = [...data.subarray(0, 3)].map((value) => value.toString(16).padStart(2, '0')).join('');
+      const hex = bytesToHex(Uint8Array.from(data.subarray(0, 3)));
       this.colors.set(css, (color = { hex: `#${hex}`, alpha: data[3]! / 255 }));
     }
     return color;

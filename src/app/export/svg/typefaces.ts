@@ -1,3 +1,4 @@
+import { toBase64 } from '@exodus/bytes/base64.js';
 import interUrl from '@fontsource-variable/inter/files/inter-latin-wght-normal.woff2?url';
 import monoUrl from '@fontsource-variable/jetbrains-mono/files/jetbrains-mono-latin-wght-normal.woff2?url';
 import { styleNonce } from '../../ui/style-nonce.ts';
@@ -6,7 +7,7 @@ import { styleNonce } from '../../ui/style-nonce.ts';
 async function dataUrlOf(url: string): Promise<string> {
   if (url.startsWith('data:')) return url;
   const bytes = new Uint8Array(await (await fetch(url)).arrayBuffer());
-  return `data:font/woff2;base64,${btoa(Array.from(bytes, (byte) => String.fromCharCode(byte)).join(''))}`;
+  return `data:font/woff2;base64,${toBase64(bytes)}`;
 }
 
 const faceOf = async (family: string, url: string): Promise<string> =>

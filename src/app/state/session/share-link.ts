@@ -1,6 +1,7 @@
+import { fromBase64url, toBase64url } from '@exodus/bytes/base64.js';
 import { deflateSync, strFromU8, strToU8 } from 'fflate';
 import type { Checked, SessionFile } from '../../../protocol/index.ts';
-import { fromBase64Url, inflate, packText, toBase64Url } from '../../../protocol/text/packed-text.ts';
+import { inflate, packText } from '../../../protocol/text/packed-text.ts';
 import { parseSessionFile } from '../../../protocol/sessions/session-file.ts';
 import { linkDictionary } from './link-dictionary.ts';
 
@@ -24,10 +25,10 @@ export async function shareLink(session: SessionFile): Promise<string | undefine
   const bytes = strToU8(JSON.stringify(session));
   if (bytes.length > MAX_BYTES) return undefined;
   if (bytes.length <= SHORT_BYTES)
-    return SHORT_PREFIX + toBase64Url(withSum(bytes, deflateSync(bytes, { level: 9, dictionary })));
+    return SHORT_PREFIX + toBase64url(withSum(bytes, deflateSync(bytes, { level: 9, dictionary })));
   const packed = await deflateAside(bytes);
   // Base64 encodes three bytes as four characters.
-  return packed.length > (LONGEST * 3) / 4 ? undefined : PREFIX + toBase64Url(packed);
+  return packed.length > (LONGEST * 3) / 4 ? undefined : PREFIX + toBase64url(packed);
 }
 
 async function deflateAside(bytes: Uint8Array<ArrayBuffer>): Promise<Uint8Array> {
@@ -50,7 +51,7 @@ export function decodeShareLink(hash: string): Checked<SessionFile> {
 
 function unfold(code: string): unknown {
   try {
-    return JSON.parse(strFromU8(inflate(fromBase64Url(code), MAX_BYTES)));
+    return JSON.parse(strFromU8(inflate(fromBase64url(code), MAX_BYTES)));
   } catch {
     return undefined;
   }
@@ -58,7 +59,7 @@ function unfold(code: string): unknown {
 
 function unfoldShort(code: string): unknown {
   try {
-    const packed = fromBase64Url(code);
+    const packed = fromBase64url(code);
     const bytes = inflate(packed.subarray(2), MAX_BYTES, dictionary);
     const [high, low] = sumOf(bytes);
     // With a dictionary, a damaged link can still decompress to valid JSON, so verify the checksum.

@@ -1,3 +1,6 @@
+import { decodeBase64 } from '../../../simulation/apimachinery/base64.ts';
+import { readableText } from '../../../simulation/apimachinery/binary.ts';
+
 export const objectTarget = (key: string) => ({ kind: 'object', key }) as const;
 
 /** Keeps the `count` items with the lowest ranks, in their order. Of equal ones, the earlier stay. */
@@ -10,11 +13,5 @@ export function keepFirst<T>(items: readonly T[], count: number, rank: (item: T)
 export const oneLine = (text: string): string =>
   text.trim().slice(0, 80).replaceAll(/\s+/g, ' ') + (text.trim().length > 80 ? '…' : '');
 
-/** A Secret's value as UTF-8 text. Invalid base64 is returned as it is. */
-export function decode(base64: string): string {
-  try {
-    return new TextDecoder().decode(Uint8Array.from(atob(base64), (letter) => letter.codePointAt(0)!));
-  } catch {
-    return base64;
-  }
-}
+/** A Secret's value as UTF-8 text. */
+export const decode = (base64: string): string => readableText(decodeBase64(base64));

@@ -1,4 +1,5 @@
 // Reads Helm's release Secrets, and charts that aren't installed yet.
+import { bytesOfBase64, decodeBase64 } from '../../../simulation/apimachinery/base64.ts';
 import { memoized } from '../../../protocol/collections.ts';
 import type { ObjectRecord } from '../../../protocol/index.ts';
 import { inflate } from '../../../protocol/text/packed-text.ts';
@@ -75,7 +76,7 @@ const parse = (yaml: string): unknown => fieldOf(tryYaml(yaml), 'value');
 function readRevision({ object }: ObjectRecord): Revision | undefined {
   let stored: unknown;
   try {
-    const bytes = Uint8Array.from(atob(atob(textAt(object, 'data.release'))), (letter) => letter.charCodeAt(0));
+    const bytes = bytesOfBase64(decodeBase64(textAt(object, 'data.release')));
     stored = JSON.parse(new TextDecoder().decode(inflate(bytes.subarray(GZIP_HEADER, -GZIP_TRAILER), MAX_BYTES)));
   } catch {
     // Like Helm, skip a Secret that isn't a release, such as an import's placeholder.

@@ -1,6 +1,6 @@
 import type { PodSpec } from 'kubernetes-types/core/v1.d.ts';
+import { encodeBase64 } from '../../../simulation/apimachinery/base64.ts';
 import type { KubeObject } from '../../../simulation/apimachinery/meta.ts';
-import { encodeBase64 } from '../../../simulation/kinds/base64.ts';
 import { type Inventory, podSpecOf } from './objects.ts';
 import { placeholderClaimSpec } from './owners.ts';
 import { referencesOf } from '../../../diagnosis/spec/references.ts';

@@ -1,6 +1,6 @@
+import { decodeBase64, encodeBase64 } from '../../../simulation/apimachinery/base64.ts';
 import type { KubeObject } from '../../../simulation/apimachinery/meta.ts';
 import { isKind } from '../../../simulation/cluster/commands/import-objects.ts';
-import { decodeBase64, encodeBase64 } from '../../../simulation/kinds/base64.ts';
 import { entriesOf, JSON_VALUES, PLACEHOLDER, replaceCopies, replaceIn, replacerOf } from './secret-copies.ts';
 
 /** Controllers delete Secrets of these types if their values don't match the cluster. */

@@ -1,4 +1,4 @@
-import { formatMicroTime } from '../../../simulation/cluster/api.ts';
+import { bytesOfContent, formatMicroTime } from '../../../simulation/cluster/api.ts';
 import { isTrue } from './query.ts';
 import type { WallClock } from './wall-clock.ts';
 
@@ -44,7 +44,7 @@ export function logEncoder(
 ): (event: LogEvent) => { readonly bytes: Buffer; readonly isLast: boolean } {
   let leftBytes = form?.limitBytes ?? Infinity;
   return (event) => {
-    const bytes = Buffer.from(logText(event, form?.timestamps === true, clock)).subarray(0, leftBytes);
+    const bytes = Buffer.from(bytesOfContent(logText(event, form?.timestamps === true, clock))).subarray(0, leftBytes);
     leftBytes -= bytes.length;
     return { bytes, isLast: leftBytes <= 0 };
   };

@@ -1,4 +1,4 @@
-import { looksBinary, byteString, utf8Length } from '../utf8.ts';
+import { byteLength, bytesOfContent, splitBytes } from '../binary.ts';
 import type { Budget } from './budget.ts';
 import { sprint, sprintf, textOf } from './format.ts';
 import {
@@ -42,13 +42,13 @@ function itemOf(budget: Budget, value: Value, key: Value, position: number): Val
   if (key < 0 || key >= value.length) refuse(`index out of range: ${key}`);
   if (typeof value !== 'string') return value[Number(key)];
   const start = value.slice(0, Number(key) + 2);
-  budget.spend(utf8Length(start) - start.length + start.length / 32);
-  return BigInt(byteString(start).charCodeAt(Number(key)));
+  budget.spend(byteLength(start) - start.length + start.length / 32);
+  return BigInt(bytesOfContent(start)[Number(key)]);
 }
 
 function lengthOf(budget: Budget, value: Value): number {
   if (value === null) refuse('len of nil pointer');
-  if (typeof value === 'string') return looksBinary(value) ? value.length : utf8Length(value);
+  if (typeof value === 'string') return byteLength(value);
   if (Array.isArray(value)) return value.length;
   return isDict(value) ? keysOf(budget, value).length : refuse(`len of type ${typeOf(value)}`);
 }
@@ -103,7 +103,7 @@ export const builtins: Functions = {
   urlquery: fn(
     'd*',
     (...values) =>
-      byteString(sprint(...values)).replace(/[^\w.~-]/g, (byte) => (byte === ' ' ? '+' : `%${hex(byte, 2)}`)),
+      splitBytes(sprint(...values)).replace(/[^\w.~-]/g, (byte) => (byte === ' ' ? '+' : `%${hex(byte, 2).slice(-2)}`)),
     { character: 4 },
   ),
 };

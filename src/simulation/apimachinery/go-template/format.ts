@@ -1,4 +1,5 @@
-import { byteString } from '../utf8.ts';
+import { bytesToHex } from '@noble/hashes/utils.js';
+import { bytesOfContent } from '../binary.ts';
 import { quote } from '../go-format.ts';
 import type { Budget } from './budget.ts';
 import { checkLength, isDict, methodOf, sortedKeys, typeOf, type Value, weightOf } from './values.ts';
@@ -43,8 +44,7 @@ function formatted(verb: string, value: Value, precision: number | undefined): s
   if (verb === 'X') return formatted('x', value, precision)?.toUpperCase();
   if (verb === 'v' || (verb === 't' && typeof value === 'boolean')) return scalarText(value);
   if (typeof value === 'string') {
-    if (verb === 'x')
-      return byteString(value).replace(/[^]/g, (byte) => byte.charCodeAt(0).toString(16).padStart(2, '0'));
+    if (verb === 'x') return bytesToHex(bytesOfContent(value));
     return verb === 's' ? value.slice(0, precision) : verb === 'q' ? quote(value.slice(0, precision)) : undefined;
   }
   if (typeof value === 'bigint') {

@@ -297,6 +297,7 @@ const examples: Readonly<Record<keyof Leniency, Example>> = {
     works: 'not supported by Kubeglass',
   },
   misreadsLoginFlags: succeeds('true | docker login -u you -p -'),
+  encodesBytesAsText: { line: "printf '\\303A' | base64", works: 'w4NB' },
   ignoresEtcdDataDirectory: {
     line: 'etcdctl snapshot save a.db; kubectl create cm late; etcdutl snapshot restore a.db --data-dir=new; sleep 30; kubectl get cm late 2>&1',
     works: 'NotFound',

@@ -140,10 +140,11 @@ export const removedInRevision = {
   misreadsMinikube: 7,
   omitsServerNotes: 7,
 
-  // Revision 8: hooks, database setup and `docker login`. `ProgramLeniency` describes them.
+  // Revision 8: hooks, database setup, `docker login` and `base64`. `ProgramLeniency` describes them.
   timesOutHooks: 8,
   misreadsInitScripts: 8,
   misreadsLoginFlags: 8,
+  encodesBytesAsText: 8,
 } as const satisfies Record<keyof ProgramLeniency, number> & Record<string, number>;
 
 /** Which of the earlier behaviors a cluster has. In a new session, it has none. */

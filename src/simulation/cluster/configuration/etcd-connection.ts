@@ -1,5 +1,5 @@
+import { decodeBase64 } from '../../apimachinery/base64.ts';
 import type { Actor, Machine } from '../../engine/index.ts';
-import { decodeBase64 } from '../../kinds/base64.ts';
 import { certificateExpiryUs } from '../../kinds/certificates/expiry.ts';
 import { expiredError } from './certificates.ts';
 import type { Flags } from './flags.ts';

@@ -1,8 +1,8 @@
+import { encodeBase64 } from '../../apimachinery/base64.ts';
 import { kubeletConfiguration, withOverrides } from '../../components/kubeadm/cluster-objects.ts';
 import { kubeconfig } from '../../components/kubeadm/kubeconfig.ts';
 import { KUBELET_UNIT } from '../../components/kubelet/options.ts';
 import type { Machine } from '../../engine/index.ts';
-import { encodeBase64 } from '../../kinds/base64.ts';
 import { machineFiles } from '../../linux/index.ts';
 import { installUnit, PRESET_SERVER } from './kubelet-unit.ts';
 

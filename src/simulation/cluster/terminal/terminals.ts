@@ -1,3 +1,4 @@
+import { readableText } from '../../apimachinery/binary.ts';
 import type {
   CommandResult,
   EditorCommand,
@@ -231,7 +232,7 @@ export class Terminals {
     const download: Downloader = (url) => fetches.download(url, this.callers.leniency.ignoresApiServices);
     // A job that was left running on a node may still print after the terminal has been closed.
     const print = (kind: 'stdout' | 'stderr') => (text: string) => {
-      if (this.terminals.get(id) === terminal) this.print(id, kind, text);
+      if (this.terminals.get(id) === terminal) this.print(id, kind, readableText(text));
     };
     const terminal: Terminal = new Terminal({
       actor: this.callers.kubectl,

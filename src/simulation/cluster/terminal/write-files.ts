@@ -1,3 +1,4 @@
+import { contentOfStored } from '../../apimachinery/binary.ts';
 import type { CommandResult, WriteFilesCommand } from '../../../protocol/commands/commands.ts';
 import { type Home, HOME } from '../../userland/terminal/index.ts';
 
@@ -18,7 +19,7 @@ function writeOne(home: Home, path: string, text: string): string {
 
 /** Runs a `write-files` command. A file that fails doesn't stop the others, but makes the exit code 1. */
 export function writeFiles(home: Home, { files }: WriteFilesCommand): CommandResult {
-  const outcomes = files.map(({ path, text }) => writeOne(home, path, text));
+  const outcomes = files.map(({ path, text }) => writeOne(home, path, contentOfStored(text)));
   return {
     exitCode: Number(outcomes.some((outcome) => !SUCCESSES.includes(outcome))),
     stdout: files.map(({ path }, i) => `${path.replace(/\p{Cc}/gu, '?')}: ${outcomes[i]}\n`).join(''),

@@ -1,7 +1,7 @@
-import { sha256 } from '../../apimachinery/sha256.ts';
+import { encodeBase64 } from '../../apimachinery/base64.ts';
+import { sha256Hex } from '../../apimachinery/sha256.ts';
 import { formatTime } from '../../apimachinery/time.ts';
 import type { Process } from '../../engine/index.ts';
-import { encodeBase64 } from '../../kinds/base64.ts';
 import { type KubeadmContext, PKI } from './context.ts';
 import { type Validity, validityUs } from './validity.ts';
 
@@ -143,10 +143,7 @@ export const shared = [
 ] as const;
 
 /** Computes the value for `--discovery-token-ca-cert-hash`. */
-export const hashOf = (authority: string): string =>
-  `sha256:${sha256(authority)
-    .map((byte) => byte.toString(16).padStart(2, '0'))
-    .join('')}`;
+export const hashOf = (authority: string): string => `sha256:${sha256Hex(authority)}`;
 
 /** The paths of the certificates that `kubeadm certs` manages. */
 export const files = [

@@ -1,6 +1,6 @@
+import { decodeBase64 } from '../../apimachinery/base64.ts';
 import { formatTime, shortHumanDuration } from '../../apimachinery/time.ts';
 import type { Process } from '../../engine/index.ts';
-import { decodeBase64 } from '../../kinds/base64.ts';
 import { certificateExpiryUs } from '../../kinds/certificates/expiry.ts';
 import { ADMIN, adminClient } from './admin.ts';
 import { files as all, renew } from './certificates.ts';

@@ -1,8 +1,8 @@
+import { encodeBase64 } from '../../apimachinery/base64.ts';
 import { readYaml, toYaml } from '../../../yaml/index.ts';
 import { isMap } from '../../apimachinery/managed-fields/merge-type.ts';
 import type { KubeObject } from '../../apimachinery/meta.ts';
 import { SERVICE_SUBNET } from '../../apimachinery/well-known.ts';
-import { encodeBase64 } from '../../kinds/base64.ts';
 import type { Release } from '../../versions/index.ts';
 import { argumentsOf, type ClusterSettings, type ComponentSettings } from './config-file.ts';
 import { JOINING, type KubeadmContext, PKI } from './context.ts';

@@ -1,11 +1,11 @@
 import type { ConfigMap } from 'kubernetes-types/core/v1.d.ts';
+import { decodeBase64 } from '../../apimachinery/base64.ts';
 import { readJson } from '../../apimachinery/json-syntax.ts';
 import { signDetached } from '../../apimachinery/jwt.ts';
 import type { Typed } from '../../apimachinery/meta.ts';
 import { notSimulatedNote } from '../../contracts/support.ts';
 import { Client, isFailure, resources } from '../../client-go/index.ts';
 import type { Process } from '../../engine/index.ts';
-import { decodeBase64 } from '../../kinds/base64.ts';
 import { isNodeReady } from '../../kinds/core/node/conditions.ts';
 import { hostAddress, kernelOf } from '../../linux/index.ts';
 import { userAgentOf } from './admin.ts';

@@ -1,4 +1,4 @@
-import { encodeBase64 } from '../../kinds/base64.ts';
+import { encodeBase64 } from '../../apimachinery/base64.ts';
 import { toYaml } from '../../../yaml/index.ts';
 import { certificate } from './certificates.ts';
 import { type KubeadmContext, PKI, SECURE_PORT } from './context.ts';

@@ -1,32 +1,27 @@
-import { sha256 } from '../../apimachinery/sha256.ts';
+import { bytesToHex, hexToBytes } from '@noble/hashes/utils.js';
+import { bytesOfContent, contentOf } from '../../apimachinery/binary.ts';
+import { sha256Hex, sha256Of } from '../../apimachinery/sha256.ts';
 
 const BLOCK = 32;
-const hex = (bytes: readonly number[]): string => bytes.map((byte) => byte.toString(16).padStart(2, '0')).join('');
 
-function mixed(bytes: readonly number[], key: string): readonly number[] {
-  let block: readonly number[] = [];
+function mixed(bytes: Uint8Array, key: string): Uint8Array {
+  let block: Uint8Array;
   return bytes.map((byte, at) => {
-    if (at % BLOCK === 0) block = sha256(`${key}/${at}`);
+    if (at % BLOCK === 0) block = sha256Of(`${key}/${at}`);
     return byte ^ block[at % BLOCK];
   });
 }
 
 /**
- * Encrypts ASCII text with a key and returns it as hex, with a checksum that verifies the key. Differs: uploaded
+ * Encrypts text with a key and returns it as hex, with a checksum that verifies the key. Differs: uploaded
  * certificates are encrypted with a SHA-256 keystream. kubeadm uses AES-GCM.
  */
 export const seal = (text: string, key: string): string =>
-  hex(sha256(key + text)) +
-  hex(
-    mixed(
-      Array.from(text, (character) => character.charCodeAt(0)),
-      key,
-    ),
-  );
+  sha256Hex(key + text) + bytesToHex(mixed(bytesOfContent(text), key));
 
 /** Decrypts the text. Returns undefined if the key is wrong or the data was modified. */
 export function unseal(sealed: string, key: string): string | undefined {
-  const bytes = (sealed.match(/../g) ?? []).map((pair) => parseInt(pair, 16));
-  const text = String.fromCharCode(...mixed(bytes.slice(BLOCK), key));
-  return hex(sha256(key + text)) === sealed.slice(0, 2 * BLOCK) ? text : undefined;
+  if (!/^([\da-f]{2})+$/.test(sealed)) return undefined;
+  const text = contentOf(mixed(hexToBytes(sealed).subarray(BLOCK), key));
+  return sealed.startsWith(sha256Hex(key + text)) ? text : undefined;
 }

@@ -1,11 +1,11 @@
 import type { Secret } from 'kubernetes-types/core/v1.d.ts';
+import { encodeBase64 } from '../../apimachinery/base64.ts';
 import { parseGoDuration } from '../../apimachinery/go-format.ts';
 import type { Typed } from '../../apimachinery/meta.ts';
 import { isNotFound } from '../../apimachinery/status.ts';
 import { formatTime, shortHumanDuration } from '../../apimachinery/time.ts';
 import { type Client, isFailure, resources } from '../../client-go/index.ts';
 import type { Process } from '../../engine/index.ts';
-import { encodeBase64 } from '../../kinds/base64.ts';
 import {
   type BootstrapToken,
   bootstrapTokenOf,

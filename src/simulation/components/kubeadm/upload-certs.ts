@@ -1,9 +1,9 @@
 import type { Secret } from 'kubernetes-types/core/v1.d.ts';
+import { decodeBase64, encodeBase64 } from '../../apimachinery/base64.ts';
 import type { Typed } from '../../apimachinery/meta.ts';
 import { isNotFound } from '../../apimachinery/status.ts';
 import { type Client, isFailure, resources } from '../../client-go/index.ts';
 import type { Process } from '../../engine/index.ts';
-import { decodeBase64, encodeBase64 } from '../../kinds/base64.ts';
 import { tokenSecretName } from '../../kinds/core/bootstrap-token.ts';
 import { shared } from './certificates.ts';
 import { readersOfCertificates } from './cluster-objects.ts';

@@ -1,9 +1,9 @@
 import type { ConfigMap, Secret } from 'kubernetes-types/core/v1.d.ts';
+import { decodeBase64 } from '../../apimachinery/base64.ts';
 import type { Typed } from '../../apimachinery/meta.ts';
 import { isNotFound } from '../../apimachinery/status.ts';
 import { isFailure, resources } from '../../client-go/index.ts';
 import type { Process } from '../../engine/index.ts';
-import { decodeBase64 } from './base64.ts';
 import type { KubeletContext } from './context.ts';
 
 /** The data of a ConfigMap or Secret as text, `missing`, or an error. */

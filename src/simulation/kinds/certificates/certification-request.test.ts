@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { encodeBase64 } from '../base64.ts';
+import { encodeBase64 } from '../../apimachinery/base64.ts';
 import { readRequest } from './certification-request.ts';
 
 /** `openssl req -new -newkey ec -subj /O=devs/O=ops/CN=jane`, in base64. */

@@ -1,6 +1,6 @@
-import { encodeBase64, encodeBase64Bytes } from '../base64.ts';
-
-const alphabet = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/';
+import { toBase64 } from '@exodus/bytes/base64.js';
+import { bytesOfContent, contentOf } from '../../apimachinery/binary.ts';
+import { bytesOfBase64, decodeBase64, encodeBase64 } from '../../apimachinery/base64.ts';
 
 /** The subject of a certificate request. */
 export interface Subject {
@@ -15,32 +15,15 @@ const PEM = /-----BEGIN ([A-Z ]+)-----([A-Za-z0-9+/=\s]*)-----END \1-----/;
  * if it's malformed.
  */
 export function readRequest(base64: string): Subject | string {
-  const block = PEM.exec(textOf(bytesOf(base64)));
+  const block = PEM.exec(decodeBase64(base64));
   if (block === null || block[1] !== 'CERTIFICATE REQUEST') return 'PEM block type must be CERTIFICATE REQUEST';
   try {
-    return subjectOf(bytesOf(block[2]));
+    return subjectOf([...bytesOfBase64(block[2])]);
   } catch (error) {
     if (!(error instanceof RangeError)) throw error;
     return "asn1: structure error: tags don't match";
   }
 }
-
-function bytesOf(base64: string): number[] {
-  const bytes: number[] = [];
-  let [bits, word] = [0, 0];
-  for (const letter of base64) {
-    const value = alphabet.indexOf(letter);
-    if (value < 0) continue;
-    word = ((word << 6) | value) & 0xffff;
-    bits += 6;
-    if (bits < 8) continue;
-    bits -= 8;
-    bytes.push((word >>> bits) & 255);
-  }
-  return bytes;
-}
-
-const textOf = (bytes: readonly number[]): string => bytes.map((byte) => String.fromCharCode(byte)).join('');
 
 /** One value of DER: its tag and its content. */
 interface Value {
@@ -81,7 +64,9 @@ function subjectOf(der: readonly number[]): Subject {
     .flatMap((set) => valuesIn(set.content))
     .map(({ content }) => valuesIn(content));
   const under = (id: string): string[] =>
-    names.filter(([type]) => type?.content.join(',') === id).map(([, value]) => textOf(value?.content ?? []));
+    names
+      .filter(([type]) => type?.content.join(',') === id)
+      .map(([, value]) => contentOf(Uint8Array.from(value?.content ?? [])));
   return { commonName: under(COMMON_NAME).at(-1) ?? '', organizations: under(ORGANIZATION) };
 }
 
@@ -90,7 +75,6 @@ const der = (tag: number, ...content: readonly (readonly number[])[]): number[] 
   const length = bytes.length < 0x80 ? [bytes.length] : [0x82, bytes.length >> 8, bytes.length & 255];
   return [tag, ...length, ...bytes];
 };
-const ascii = (text: string): number[] => Array.from(text, (letter) => letter.charCodeAt(0));
 
 /**
  * Builds a certificate request in the format of `spec.request`. Differs: the key and signature in a certificate request
@@ -98,11 +82,11 @@ const ascii = (text: string): number[] => Array.from(text, (letter) => letter.ch
  */
 export function writeRequest({ commonName, organizations }: Subject): string {
   const name = (id: string, text: string): number[] =>
-    der(0x31, der(SEQUENCE, der(6, id.split(',').map(Number)), der(12, ascii(text))));
+    der(0x31, der(SEQUENCE, der(6, id.split(',').map(Number)), der(12, [...bytesOfContent(text)])));
   const subject = der(SEQUENCE, ...organizations.map((one) => name(ORGANIZATION, one)), name(COMMON_NAME, commonName));
   const algorithm = der(SEQUENCE, der(6, [42, 134, 72, 206, 61, 4, 3, 2]));
-  const key = der(SEQUENCE, algorithm, der(3, [0, ...ascii(commonName)]));
+  const key = der(SEQUENCE, algorithm, der(3, [0, ...bytesOfContent(commonName)]));
   const request = der(SEQUENCE, der(SEQUENCE, der(2, [0]), subject, key, der(0xa0)), algorithm, der(3, [0]));
-  const lines = encodeBase64Bytes(request).match(/.{1,64}/g) ?? [];
+  const lines = toBase64(Uint8Array.from(request)).match(/.{1,64}/g) ?? [];
   return encodeBase64(`-----BEGIN CERTIFICATE REQUEST-----\n${lines.join('\n')}\n-----END CERTIFICATE REQUEST-----\n`);
 }

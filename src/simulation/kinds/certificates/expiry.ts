@@ -1,5 +1,5 @@
+import { decodeBase64 } from '../../apimachinery/base64.ts';
 import { parseTime } from '../../apimachinery/time.ts';
-import { decodeBase64 } from '../base64.ts';
 
 /** When a simulated certificate in PEM format expires, in virtual microseconds. Undefined for any other text. */
 export function certificateExpiryUs(pem = ''): number | undefined {

@@ -1,7 +1,7 @@
 import type { Secret } from 'kubernetes-types/core/v1.d.ts';
+import { decodeBase64 } from '../../apimachinery/base64.ts';
 import type { Typed } from '../../apimachinery/meta.ts';
 import { timeToUs } from '../../apimachinery/time.ts';
-import { decodeBase64 } from '../base64.ts';
 
 /** The type, namespace and name of a bootstrap token's Secret. */
 export const TOKEN_TYPE = 'bootstrap.kubernetes.io/token';

@@ -1,12 +1,12 @@
 import type { ConfigMap } from 'kubernetes-types/core/v1.d.ts';
+import { bytesOfBase64 } from '../../apimachinery/base64.ts';
+import { byteLength } from '../../apimachinery/binary.ts';
 import { forbidden, invalid, path, tooLong } from '../../apimachinery/field.ts';
 import type { FieldError } from '../../apimachinery/field.ts';
 import { deepEqual } from '../../apimachinery/equality.ts';
 import type { Typed } from '../../apimachinery/meta.ts';
-import { utf8Length } from '../../apimachinery/utf8.ts';
 import { ageOf } from '../age.ts';
 import { ageColumn, column, nameColumn } from '../columns.ts';
-import { base64Bytes } from '../base64.ts';
 import { declareKind } from '../declare.ts';
 import { sortedKeys } from '../values.ts';
 import { configKeyErrors } from './config-key.ts';
@@ -46,11 +46,11 @@ function validate(map: Typed<ConfigMap>): FieldError[] {
     errors.push(...configKeyErrors(path('data').key(key), key));
     if (map.binaryData && key in map.binaryData)
       errors.push(invalid(path('data').key(key), key, 'duplicate of key present in binaryData'));
-    bytes += utf8Length(map.data?.[key] ?? '');
+    bytes += byteLength(map.data?.[key] ?? '');
   }
   for (const key of sortedKeys(map.binaryData)) {
     errors.push(...configKeyErrors(path('binaryData').key(key), key));
-    bytes += base64Bytes(map.binaryData?.[key] ?? '');
+    bytes += bytesOfBase64(map.binaryData?.[key] ?? '').length;
   }
   if (bytes > maxBytes) errors.push(tooLong('[]', maxBytes));
   return errors;

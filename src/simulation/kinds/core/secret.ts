@@ -1,11 +1,11 @@
 import type { Secret } from 'kubernetes-types/core/v1.d.ts';
+import { bytesOfBase64, decodeBase64, encodeBase64 } from '../../apimachinery/base64.ts';
 import { deepEqual } from '../../apimachinery/equality.ts';
 import { forbidden, invalid, path, required, tooLong } from '../../apimachinery/field.ts';
 import type { FieldError, Path } from '../../apimachinery/field.ts';
 import type { Typed } from '../../apimachinery/meta.ts';
 import { validateImmutableField } from '../../apimachinery/object-meta.ts';
 import { ageOf } from '../age.ts';
-import { base64Bytes, decodeBase64, encodeBase64 } from '../base64.ts';
 import { ageColumn, column, nameColumn } from '../columns.ts';
 import { declareKind } from '../declare.ts';
 import { fillZero, withField } from '../fill.ts';
@@ -66,7 +66,7 @@ function mergeStringData(secret: Typed<Secret>): Typed<Secret> {
 function validate(secret: Typed<Secret>): FieldError[] {
   const data = secret.data ?? {};
   const errors = sortedKeys(data).flatMap((key) => configKeyErrors(path('data').key(key), key));
-  const bytes = Object.values(data).reduce((sum, value) => sum + base64Bytes(value), 0);
+  const bytes = Object.values(data).reduce((sum, value) => sum + bytesOfBase64(value).length, 0);
   if (bytes > maxBytes) errors.push(tooLong(path('data'), maxBytes));
   return [...errors, ...validateType(secret)];
 }

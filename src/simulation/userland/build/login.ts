@@ -1,6 +1,6 @@
+import { decodeBase64, encodeBase64 } from '../../apimachinery/base64.ts';
 import { kubeglassNote } from '../../contracts/support.ts';
 import type { Process } from '../../engine/index.ts';
-import { decodeBase64, encodeBase64 } from '../../kinds/base64.ts';
 import { readAll } from '../shell/streams.ts';
 import type { ToolCall } from '../tools/call.ts';
 import { type Options, optionsOf } from '../tools/options.ts';

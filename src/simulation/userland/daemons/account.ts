@@ -1,6 +1,6 @@
+import { decodeBase64 } from '../../apimachinery/base64.ts';
 import { readJson } from '../../apimachinery/json-syntax.ts';
 import type { ProgramIo } from '../../contracts/programs.ts';
-import { decodeBase64 } from '../../kinds/base64.ts';
 
 const TOKEN = '/var/run/secrets/kubernetes.io/serviceaccount/token';
 export const ANONYMOUS = 'system:anonymous';
@@ -28,6 +28,6 @@ interface Claims {
 function claimsOf({ files }: Pick<ProgramIo, 'files'>): Claims {
   const [, claims] = files.read(TOKEN)?.split('.') ?? [];
   if (claims === undefined) return {};
-  const read = readJson(decodeBase64(claims.replaceAll('-', '+').replaceAll('_', '/')));
+  const read = readJson(decodeBase64(claims));
   return ('value' in read ? (read.value ?? {}) : {}) as Claims;
 }

@@ -1,7 +1,7 @@
+import { decodeBase64 } from '../../apimachinery/base64.ts';
 import { isInCidr } from '../../apimachinery/cidr.ts';
 import type { HttpAnswer, PacketRequest } from '../../contracts/programs.ts';
 import { notSimulatedNote } from '../../contracts/support.ts';
-import { decodeBase64 } from '../../kinds/base64.ts';
 import { page } from '../reverse-proxy/pages.ts';
 import { apr1 } from './apr1.ts';
 

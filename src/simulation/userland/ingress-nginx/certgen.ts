@@ -1,11 +1,11 @@
 import type { Secret } from 'kubernetes-types/core/v1.d.ts';
 import type { ValidatingWebhookConfiguration } from 'kubernetes-types/admissionregistration/v1.d.ts';
+import { encodeBase64 } from '../../apimachinery/base64.ts';
 import type { Typed } from '../../apimachinery/meta.ts';
 import { formatTime } from '../../apimachinery/time.ts';
 import type { ProgramIo } from '../../contracts/programs.ts';
 import { Client, isFailure, type Resource, resources } from '../../client-go/index.ts';
 import type { Process } from '../../engine/index.ts';
-import { encodeBase64 } from '../../kinds/base64.ts';
 import { accountOf } from '../daemons/account.ts';
 import type { ContainerDaemon } from '../daemons/daemon.ts';
 

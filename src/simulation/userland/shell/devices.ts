@@ -1,3 +1,4 @@
+import { contentOfByte } from '../../apimachinery/binary.ts';
 import type { Process } from '../../engine/index.ts';
 import type { Shell } from './shell.ts';
 import type { Input, Output } from './streams.ts';
@@ -27,7 +28,7 @@ class Device implements Input {
     for (let i = 0; i < PIECE_BYTES; i++) {
       // Uses the Park–Miller generator, so that each chunk draws only one number from the simulation.
       state = (state * 48_271) % 2_147_483_647;
-      text += String.fromCharCode((state >> 8) & 255);
+      text += contentOfByte((state >> 8) & 255);
     }
     return text;
   }

@@ -1,3 +1,5 @@
+import { contentOfByte, joinBytes } from '../../apimachinery/binary.ts';
+
 /** Backslash escapes by letter. */
 export const escapedLetters: Readonly<Record<string, string>> = {
   n: '\n',
@@ -16,14 +18,12 @@ export const escapedLetters: Readonly<Record<string, string>> = {
  * output.
  */
 export const unescaped = (text: string): string =>
-  text.replace(
-    /\\(?:x([0-9a-fA-F]{1,2})|0?([0-7]{1,3})|([ntrabfve\\]))/g,
-    (_, hex?: string, octal?: string, letter?: string) =>
-      hex !== undefined
-        ? String.fromCharCode(parseInt(hex, 16))
-        : octal !== undefined
-          ? String.fromCharCode(parseInt(octal, 8) & 255)
-          : escapedLetters[letter!],
+  joinBytes(
+    text.replace(
+      /\\(?:x([0-9a-fA-F]{1,2})|0?([0-7]{1,3})|([ntrabfve\\]))/g,
+      (_, hex?: string, octal?: string, letter?: string) =>
+        letter ? escapedLetters[letter] : contentOfByte(hex ? parseInt(hex, 16) : parseInt(octal!, 8) & 255),
+    ),
   );
 
 /** Decodes `a%20b` to `a b`. Malformed input is returned unchanged. */

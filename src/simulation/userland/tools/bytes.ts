@@ -1,4 +1,4 @@
-import { byteString } from '../../apimachinery/utf8.ts';
+import { joinBytes, splitBytes } from '../../apimachinery/binary.ts';
 
 /** Size units as file tools parse and print them. */
 export const KIB = 1_024;
@@ -32,20 +32,9 @@ export const humanRoundedUp = (bytes: number): string => scaled(bytes, Math.ceil
 /** As procps's `free -h` prints a size: `7.6Gi`, `412Mi`, `0B`. */
 export const humanBinary = (bytes: number): string => scaled(bytes, Math.floor)?.concat('i') ?? `${bytes}B`;
 
-/**
- * Converts text to one character per UTF-8 byte. Differs: binary data is stored as Latin-1, so `wc -c`, `head -c`,
- * `tail -c` and `cut -b` count a character such as `é` as one byte in text that has only Latin-1 characters.
- */
-export const toBytes = (text: string): string => (/[\u0100-\uffff]/.test(text) ? byteString(text) : text);
-
-/** Applies `select` to the bytes of a text. A character that it cuts in two leaves the result as bytes. */
-export function selectBytes(text: string, select: (bytes: string) => string): string {
-  const bytes = toBytes(text);
-  const selected = select(bytes);
-  if (bytes === text) return selected;
-  try {
-    return decodeURIComponent(selected.replace(/[%\x80-\xff]/g, (byte) => `%${byte.charCodeAt(0).toString(16)}`));
-  } catch {
-    return selected;
-  }
+/** Applies `select` to the bytes of a content, with one character for each. */
+export function selectBytes(content: string, select: (bytes: string) => string): string {
+  const bytes = splitBytes(content);
+  // Random bytes stay raw even where they happen to be valid UTF-8, so that a password derived from them doesn't change.
+  return bytes === content ? select(bytes) : joinBytes(select(bytes));
 }

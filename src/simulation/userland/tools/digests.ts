@@ -1,18 +1,22 @@
+import { toBase64 } from '@exodus/bytes/base64.js';
+import { md5 } from '@noble/hashes/legacy.js';
+import { sha256 } from '@noble/hashes/sha2.js';
+import { bytesToHex } from '@noble/hashes/utils.js';
+import { decodeBase64 } from '../../apimachinery/base64.ts';
+import { bytesOfContent, contentOfStored } from '../../apimachinery/binary.ts';
 import type { Process } from '../../engine/index.ts';
-import { decodeBase64Url } from '../../apimachinery/base64-url.ts';
-import { sha256 } from '../../apimachinery/sha256.ts';
 import { readAll } from '../shell/streams.ts';
 import { countOf, isLenient, reject } from './arguments.ts';
 import type { ToolCall } from './call.ts';
-import { md5 } from './md5.ts';
 import { optionsOf } from './options.ts';
 import { sources } from './sources.ts';
-import { binaryString, bytesBase64 } from '../../apimachinery/binary.ts';
-import { byteString } from '../../apimachinery/utf8.ts';
 
 /** A saved command may contain a password that an earlier one derived from /dev/urandom. */
-const bytesIn = ({ world }: ToolCall, content: string): string =>
-  world.leniency?.skipsInputChecks ? byteString(content) : binaryString(content);
+function bytesIn({ world: { leniency } }: ToolCall, content: string): Uint8Array {
+  if (!leniency?.encodesBytesAsText) return bytesOfContent(content);
+  const latin1 = content.replace(/[\udc80-\udcff]/gu, (byte) => String.fromCharCode(byte.charCodeAt(0) & 0xff));
+  return bytesOfContent(leniency.skipsInputChecks ? latin1 : contentOfStored(latin1));
+}
 
 /** `base64 [-d] [-w COLUMNS] [FILE]`. */
 export function* base64(call: ToolCall): Process<number> {
@@ -26,14 +30,13 @@ export function* base64(call: ToolCall): Process<number> {
       const code = text.replace(options.has('i') && !isLenient(call) ? /[^A-Za-z\d+/=]/g : /\s/g, '');
       // Padding ends one encoded text, and another may follow.
       for (const part of isLenient(call) ? [code.replaceAll('=', '')] : code.split(/=+/)) {
-        const plain = decodeBase64Url(part.replace(/\+/g, '-').replace(/\//g, '_'));
-        if (typeof plain !== 'string')
+        if (/[^\w+/-]/.test(part) || part.length % 4 === 1)
           return (call.err(call.world.isGnu ? 'base64: invalid input\n' : 'base64: truncated input\n'), 1);
-        call.out(plain);
+        call.out(decodeBase64(part));
       }
       continue;
     }
-    const whole = bytesBase64(bytesIn(call, text));
+    const whole = toBase64(bytesIn(call, text));
     call.out(width === 0 ? whole : whole.replace(new RegExp(`.{1,${width}}`, 'g'), '$&\n'));
   }
   return Number(failed);
@@ -43,12 +46,8 @@ export function* base64(call: ToolCall): Process<number> {
 export function* digestSum(call: ToolCall): Process<number> {
   const { inputs, failed } = sources(call, optionsOf(call.words).rest);
   for (const { name, input } of inputs) {
-    const bytes = bytesIn(call, yield* readAll(input));
-    const digest = call.words[0].endsWith('md5sum')
-      ? md5(bytes)
-      : sha256(bytes)
-          .map((byte) => byte.toString(16).padStart(2, '0'))
-          .join('');
+    const hash = call.words[0].endsWith('md5sum') ? md5 : sha256;
+    const digest = bytesToHex(hash(bytesIn(call, yield* readAll(input))));
     call.out(`${digest}  ${name === '(standard input)' ? '-' : name}\n`);
   }
   return Number(failed);

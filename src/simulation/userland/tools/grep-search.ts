@@ -1,7 +1,7 @@
+import { splitBytes } from '../../apimachinery/binary.ts';
 import type { RegExpMatch, SafeRegExp } from '../../apimachinery/regexp/safe-regexp.ts';
 import { withoutEnd } from '../shell/streams.ts';
 import { countOf, isLenient, refuse } from './arguments.ts';
-import { toBytes } from './bytes.ts';
 import type { ToolCall } from './call.ts';
 import { KEPT_GROUP } from './grep-pattern.ts';
 import type { Options } from './options.ts';
@@ -85,7 +85,7 @@ export class Search {
   take(text: string): void {
     const { options, matcher, summary, maxCount, binary, linesAfter } = this.settings;
     const line = { text: withoutEnd(text), number: ++this.number, offset: this.offset };
-    if (options.has('b')) this.offset += toBytes(text).length;
+    if (options.has('b')) this.offset += splitBytes(text).length;
     this.isBinary ||= binary !== 'text' && text.includes('\0');
     this.isAbandoned = this.isBinary && binary === 'without-match';
     if (this.isAbandoned) return;

@@ -1,7 +1,8 @@
+import { splitBytes } from '../../apimachinery/binary.ts';
 import type { Process } from '../../engine/index.ts';
 import { type Input, readAll } from '../shell/streams.ts';
 import { isLenient } from './arguments.ts';
-import { selectBytes, toBytes } from './bytes.ts';
+import { selectBytes } from './bytes.ts';
 import type { ToolCall } from './call.ts';
 import { excerptOf, splitLines } from './excerpt.ts';
 import { sources } from './sources.ts';
@@ -27,7 +28,7 @@ function* firstBytes(call: ToolCall, input: Input, count: number): Process<void>
   if (count > 0 && (yield* copyInBulk(call.shell, input, call.out, count))) return;
   for (let left = count, line; left > 0 && (line = yield* input.line()) !== undefined;) {
     call.out(isLenient(call) ? line.slice(0, left) : selectBytes(line, (bytes) => bytes.slice(0, left)));
-    left -= (isLenient(call) ? line : toBytes(line)).length;
+    left -= (isLenient(call) ? line : splitBytes(line)).length;
     if (call.out.room) yield* call.out.room();
   }
 }

@@ -1,9 +1,9 @@
+import { splitBytes } from '../../apimachinery/binary.ts';
 import { LimitError } from '../../apimachinery/limit-error.ts';
 import type { RegExpMatch, SafeRegExp } from '../../apimachinery/regexp/safe-regexp.ts';
 import type { Process } from '../../engine/index.ts';
 import { type Input, readAll } from '../shell/streams.ts';
 import { isLenient, reject, writeTo } from './arguments.ts';
-import { toBytes } from './bytes.ts';
 import type { ToolCall } from './call.ts';
 import { SedInput } from './sed-input.ts';
 import { listing, replacementText } from './sed-replacement.ts';
@@ -195,7 +195,7 @@ export class Editor {
     else if (name === 'P') this.out(space.split(terminator, 1)[0] + terminator);
     else if (name === '=') this.out(this.number + terminator);
     else if (name === 'F') this.out(this.input.name + terminator);
-    else if (name === 'l') this.out(listing(toBytes(space), Number(text || width)) + terminator);
+    else if (name === 'l') this.out(listing(splitBytes(space), Number(text || width)) + terminator);
     else if (name === 'i') this.out(text);
     else if (name === 'a') this.appended.push(text);
     else if (name === 'w') this.write(file, space + terminator);

@@ -35,7 +35,7 @@ export function listing(bytes: string, width: number): string {
   for (const byte of bytes) {
     const letter = [...'\\abfnrtv'].find((one) => escapedLetters[one] === byte);
     const shown =
-      !letter && /[ -~]/.test(byte) ? byte : `\\${letter ?? byte.charCodeAt(0).toString(8).padStart(3, '0')}`;
+      !letter && /[ -~]/.test(byte) ? byte : `\\${letter ?? (byte.charCodeAt(0) & 0xff).toString(8).padStart(3, '0')}`;
     if (width > 0 && column + shown.length >= width) [result, column] = [`${result}\\\n`, 0];
     result += shown;
     column += shown.length;

@@ -1,3 +1,4 @@
+import { contentOfByte, hasRawBytes, joinBytes, splitBytes } from '../../apimachinery/binary.ts';
 import type { Process } from '../../engine/index.ts';
 import { unescaped } from '../shell/escapes.ts';
 import { isLenient, reject } from './arguments.ts';
@@ -11,13 +12,14 @@ export function* tr(call: ToolCall): Process<number> {
   checkOperands(call, options, rest);
   const isOthers = options.has('c') || options.has('C');
   const from = letters(call, rest[0] ?? '');
-  const sources = isOthers ? range('\0', '\xff').filter((letter) => !from.includes(letter)) : from;
+  const sources = isOthers ? range('\0', contentOfByte(0xff)).filter((letter) => !from.includes(letter)) : from;
   const to = letters(call, rest[1] ?? '', sources.length);
   const places = new Map(sources.map((letter, i) => [letter, i]));
   const [listed, targets] = [new Set(from), new Set(to)];
+  const namesBytes = from.some(hasRawBytes);
   for (let last = '', line = yield* input.line(); line !== undefined; line = yield* input.line()) {
     let text = '';
-    for (const letter of line) {
+    for (const letter of namesBytes ? splitBytes(line) : line) {
       const isMeant = listed.has(letter) !== isOthers;
       if (isMeant && options.has('d')) continue;
       const own = isMeant
@@ -27,7 +29,7 @@ export function* tr(call: ToolCall): Process<number> {
       text += own;
       last = own;
     }
-    out(text);
+    out(namesBytes ? joinBytes(text) : text);
     if (out.room) yield* out.room();
   }
   return 0;
@@ -64,8 +66,9 @@ const ITEM = /\[:(\w+):\]|\[=(.)=\]|\[(\\[0-7]{1,3}|\\?.)\*(\d{0,5})\]|(\\[0-7]{
 const characterOf = (text: string): string => unescaped(text).replace(/^\\(?=.)/s, '');
 
 function range(first: string, last: string): string[] {
-  const [from, to] = [first.codePointAt(0)!, last.codePointAt(0)!];
-  return Array.from({ length: to - from + 1 }, (_, i) => String.fromCodePoint(from + i));
+  const [mask, letterOf] = hasRawBytes(last) ? [0xff, contentOfByte] : [-1, String.fromCodePoint];
+  const [from, to] = [first.codePointAt(0)! & mask, last.codePointAt(0)! & mask];
+  return Array.from({ length: to - from + 1 }, (_, i) => letterOf(from + i));
 }
 
 /** Expands a set. `[c*]` fills it up to `length`. */

@@ -1,7 +1,7 @@
+import { splitBytes } from '../../apimachinery/binary.ts';
 import type { Process } from '../../engine/index.ts';
 import { withoutEnd } from '../shell/streams.ts';
 import { isLenient } from './arguments.ts';
-import { toBytes } from './bytes.ts';
 import type { ToolCall } from './call.ts';
 import { optionsOf } from './options.ts';
 import { sources } from './sources.ts';
@@ -28,7 +28,7 @@ export function* wc(call: ToolCall): Process<number> {
       if (line.endsWith('\n')) own.l++;
       own.w += line.split(/\s+/).filter(Boolean).length;
       own.m += line.length;
-      own.c += (isLenient(call) ? line : toBytes(line)).length;
+      own.c += (isLenient(call) ? line : splitBytes(line)).length;
       if (options.has('L')) own.L = Math.max(own.L, displayWidth(withoutEnd(line)));
     }
     print(own, name);

@@ -1,9 +1,10 @@
+import { bytesToHex, randomBytes } from '@noble/hashes/utils.js';
+
 const RETRY_MS = 1_000;
 const TIMEOUT_MS = 10_000;
 const POLLS_PATH = 'kubeglass/v1/polls';
 
-export const randomId = (): string =>
-  [...crypto.getRandomValues(new Uint8Array(12))].map((byte) => byte.toString(16).padStart(2, '0')).join('');
+export const randomId = (): string => bytesToHex(randomBytes(12));
 
 /** With `round`, the server refuses an answer that arrives during a later vote on the same question. */
 interface Answer {

@@ -1,3 +1,6 @@
+import { fromBase64url, toBase64url } from '@exodus/bytes/base64.js';
+import { utf8fromString, utf8toString } from '@exodus/bytes/utf8.js';
+
 /** A poll question for the class. */
 export interface Question {
   readonly text: string;
@@ -20,11 +23,7 @@ export const ballotPage = (page: string, hasNotesPage: boolean): string =>
  * the URL of the page that shows ballots, and `poll` is the ID under which votes are counted.
  */
 export function questionAddress(page: string, { text, choices }: Question, poll?: string): string {
-  const bytes = new TextEncoder().encode(JSON.stringify([text, ...choices]));
-  const code = btoa(String.fromCharCode(...bytes))
-    .replaceAll('+', '-')
-    .replaceAll('/', '_')
-    .replace(/=+$/, '');
+  const code = toBase64url(utf8fromString(JSON.stringify([text, ...choices])));
   return new URL(`${PREFIX}${code}${poll === undefined ? '' : `&poll=${poll}`}`, page).href;
 }
 
@@ -37,9 +36,7 @@ export const pollIn = (hash: string): string | undefined => POLL.exec(hash)?.[1]
 /** Decodes the question. Returns undefined if the URL is incomplete. */
 export function questionIn(hash: string): Question | undefined {
   try {
-    const binary = atob(hash.slice(PREFIX.length).replace(/&.*$/s, '').replaceAll('-', '+').replaceAll('_', '/'));
-    const bytes = Uint8Array.from(binary, (letter) => letter.charCodeAt(0));
-    const said: unknown = JSON.parse(new TextDecoder('utf-8', { fatal: true }).decode(bytes));
+    const said: unknown = JSON.parse(utf8toString(fromBase64url(hash.slice(PREFIX.length).replace(/[=&].*$/s, ''))));
     if (!Array.isArray(said) || !said.every((one) => typeof one === 'string')) return undefined;
     const [text = '', ...choices] = said;
     return choices.length < 2 || choices.length > LETTERS.length ? undefined : { text, choices };

@@ -1,5 +1,5 @@
 import type { Cluster } from '../../../../simulation/cluster/cluster.ts';
-import { HOME } from '../../../../simulation/cluster/api.ts';
+import { HOME, storedText } from '../../../../simulation/cluster/api.ts';
 
 /** Every cluster brings its own. */
 const GIVEN = /^(\.kube|examples)\//;
@@ -11,6 +11,6 @@ export function filesToCopy(student: string, from: Cluster, to: Cluster): { path
     .of(student)
     .home.all()
     .filter(({ path, text }) => path.startsWith(`${HOME}/`) && there.read(path) !== text)
-    .map(({ path, text }) => ({ path: path.slice(HOME.length + 1), text }))
+    .map(({ path, text }) => ({ path: path.slice(HOME.length + 1), text: storedText(text) }))
     .filter(({ path }) => !GIVEN.test(path));
 }

@@ -1,6 +1,6 @@
 // The page runs this too, so it must not import the simulation's kinds.
+import { encodeBase64 } from '../../../../simulation/apimachinery/base64.ts';
 import type { KubeObject } from '../../../../simulation/apimachinery/meta.ts';
-import { encodeBase64 } from '../../../../simulation/kinds/base64.ts';
 import { decodeAll } from '../read.ts';
 import {
   entriesOf,

@@ -1,5 +1,6 @@
 // Finds the values of a Secret that may have any mistake in it, and replaces them so that the mistake stays.
-import { decodeBase64, encodeBase64 } from '../../../../simulation/kinds/base64.ts';
+import { hasRawBytes } from '../../../../simulation/apimachinery/binary.ts';
+import { decodeBase64, encodeBase64 } from '../../../../simulation/apimachinery/base64.ts';
 import { base64Error } from '../../../../simulation/kinds/schema/scalar.ts';
 import { entriesOf, JSON_VALUES, PLACEHOLDER } from '../secret-copies.ts';
 import type { Fields } from './walk.ts';
@@ -23,12 +24,8 @@ export function isSecretLike(map: Fields): boolean {
 
 /** The text that a base64 value encodes, or undefined if its bytes aren't UTF-8. */
 function decodeText(base64: string): string | undefined {
-  const bytes = decodeBase64(base64.replace(/\s/g, ''));
-  try {
-    return decodeURIComponent(bytes.replace(/[^]/g, (byte) => `%${byte.charCodeAt(0).toString(16).padStart(2, '0')}`));
-  } catch {
-    return undefined;
-  }
+  const content = decodeBase64(base64);
+  return hasRawBytes(content) ? undefined : content;
 }
 
 /** Whether a value such as `password` is a word or a number that is valid base64 only because of its length. */

@@ -1,5 +1,6 @@
+import { hasRawBytes } from '../../../../simulation/apimachinery/binary.ts';
+import { decodeBase64, encodeBase64 } from '../../../../simulation/apimachinery/base64.ts';
 import type { Tables } from '../../../../protocol/index.ts';
-import { decodeBase64, encodeBase64 } from '../../../../simulation/kinds/base64.ts';
 import { findObjects } from './objects.ts';
 
 // Finds differences that are easy to overlook. They explain a failure, and never change a verdict.
@@ -22,13 +23,8 @@ const visible = (text: string): string => [...text].filter((character) => !chara
 
 /** Undefined unless the text is base64 for UTF-8. */
 export function fromBase64(text: string): string | undefined {
-  const escaped = decodeBase64(text).replace(/[%\x80-\xFF]/g, (byte) => `%${byte.charCodeAt(0).toString(16)}`);
-  try {
-    const decoded = decodeURIComponent(escaped);
-    return encodeBase64(decoded) === text ? decoded : undefined;
-  } catch {
-    return undefined;
-  }
+  const decoded = decodeBase64(text);
+  return !hasRawBytes(decoded) && encodeBase64(decoded) === text ? decoded : undefined;
 }
 
 function extraCharacter(expected: string, found: string): Difference | undefined {

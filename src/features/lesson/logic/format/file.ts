@@ -1,4 +1,4 @@
-import { utf8Length } from '../../../../simulation/apimachinery/utf8.ts';
+import { byteLength } from '../../../../simulation/apimachinery/binary.ts';
 import { bytesOf, MAX_FILE_BYTES, MAX_IMAGE_BYTES, splitImages, type Images } from './images.ts';
 import { MAX_LESSON_BYTES, type LessonProblem } from './problems.ts';
 import { loadBlock, type YamlBlock } from './yaml-block.ts';
@@ -23,7 +23,7 @@ export const tooLarge: LessonProblem = {
 export function splitFile(source: string, problems: LessonProblem[]): LessonFile | undefined {
   if (source.length > MAX_FILE_BYTES) return void problems.push(tooLarge);
   const { text, images } = splitImages(source);
-  if (utf8Length(text) > MAX_LESSON_BYTES || bytesOf(images) > MAX_IMAGE_BYTES) return void problems.push(tooLarge);
+  if (byteLength(text) > MAX_LESSON_BYTES || bytesOf(images) > MAX_IMAGE_BYTES) return void problems.push(tooLarge);
   const lines = text.replace(/^\uFEFF/, '').split(/\r\n?|\n/);
   const start = lines.findIndex((line) => line.trim() !== '');
   if (start < 0) return void problems.push({ line: 1, field: '', reason: 'emptyFile' });

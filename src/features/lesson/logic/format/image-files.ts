@@ -1,8 +1,6 @@
 // Puts the image files that a lesson refers to into its text. This file imports little, because the build uses it too.
+import { toBase64 } from '@exodus/bytes/base64.js';
 import { bytesOf, IMAGE_FILE, imageNameOf, joinImages, MAX_IMAGE_BYTES, splitImages, type Images } from './images.ts';
-
-// Browsers and Node.js both have this, but this project includes the types of neither.
-declare function btoa(binary: string): string;
 
 /** Why a file that exists can't be an image of a lesson. */
 export type ImageRefusal = 'notImage' | 'imageTooLarge';
@@ -20,10 +18,9 @@ const SIGNATURES = [
 
 /** An image file as a data URL. The type comes from the content, so this is undefined for any other file. */
 function dataUrlOf(bytes: Uint8Array): string | undefined {
-  let binary = '';
-  for (const byte of bytes) binary += String.fromCharCode(byte);
-  const type = SIGNATURES.find(([, signature]) => signature.test(binary.slice(0, 2_000)))?.[0];
-  return type && `data:image/${type};base64,${btoa(binary)}`;
+  const start = String.fromCharCode(...bytes.subarray(0, 2_000));
+  const type = SIGNATURES.find(([, signature]) => signature.test(start))?.[0];
+  return type && `data:image/${type};base64,${toBase64(bytes)}`;
 }
 
 /** Whether a name is the path of an image relative to the lesson, rather than a URL or an absolute path. */

@@ -1,5 +1,6 @@
 import { StringDecoder } from 'node:string_decoder';
 import type { WebSocket } from 'ws';
+import { bytesOfContent } from '../../../../simulation/cluster/api.ts';
 import { onFrame, sendFrame } from './frames.ts';
 import type { Outlet } from './session.ts';
 
@@ -35,7 +36,7 @@ export function channelOutlet(client: WebSocket, hear: (data: string | null) => 
   });
   const send = (channel: number, text: string): void => {
     if (client.bufferedAmount > MAX_UNREAD_BYTES) client.terminate();
-    else sendFrame(client, { channel, data: Buffer.from(text) });
+    else sendFrame(client, { channel, data: Buffer.from(bytesOfContent(text)) });
   };
   return {
     stdout: (text) => send(STDOUT, text),

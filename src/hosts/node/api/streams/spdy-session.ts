@@ -1,4 +1,5 @@
 import { StringDecoder } from 'node:string_decoder';
+import { bytesOfContent } from '../../../../simulation/cluster/api.ts';
 import type { Forwards, Target } from './forward.ts';
 import type { Session } from './session.ts';
 import type { SpdyConnection, SpdyStream } from './spdy.ts';
@@ -20,8 +21,8 @@ function begin(connection: SpdyConnection, session: Session, streams: ReadonlyMa
   connection.onStream = () => {};
   hear(session, streams.get('stdin'));
   session.connect({
-    stdout: (text) => streams.get('stdout')?.write(text),
-    stderr: (text) => streams.get('stderr')?.write(text),
+    stdout: (text) => streams.get('stdout')?.write(bytesOfContent(text)),
+    stderr: (text) => streams.get('stderr')?.write(bytesOfContent(text)),
     end: (status) => {
       streams.get('error')!.write(JSON.stringify(status));
       for (const stream of streams.values()) stream.end();

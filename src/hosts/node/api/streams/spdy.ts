@@ -9,7 +9,7 @@ export interface SpdyStream {
   onData: (data: Buffer) => void;
   /** Called when the client has finished sending. */
   onEnd: () => void;
-  write(data: Buffer | string): void;
+  write(data: Uint8Array | string): void;
   end(): void;
 }
 

@@ -1,4 +1,4 @@
-import { bytesOfContent } from '../../../apimachinery/binary.ts';
+import { byteLength } from '../../../apimachinery/binary.ts';
 import { isGzip, MAX_UNPACKED_BYTES, TOO_LARGE } from '../../../apimachinery/gzip.ts';
 import { type ArchiveProblem, goArchiveErrors, unpackArchive } from '../../../apimachinery/unpack-archive.ts';
 import { fail } from '../error.ts';
@@ -49,6 +49,6 @@ export class ArchiveReader {
 function checkFile(path: string, content: string): void {
   if (path === 'Chart.yaml') fail('chart yaml not in base directory');
   if (path.split('/').includes('..')) fail('chart illegally references parent directory');
-  if (bytesOfContent(content).length > MAX_FILE_BYTES)
+  if (byteLength(content) > MAX_FILE_BYTES)
     fail(`decompressed chart file "${path}" is larger than the maximum file size ${MAX_FILE_BYTES}`);
 }

@@ -1,3 +1,4 @@
+import { encodeBase64 } from '../../../apimachinery/base64.ts';
 import {
   copyOf,
   type Dict,
@@ -15,7 +16,6 @@ import { baseName } from '../functions/strings.ts';
 import { parseVersion } from '../functions/versions.ts';
 import type { Chart, ChartFiles } from './chart.ts';
 import { matchesGlob } from './glob.ts';
-import { contentBase64 } from '../../../apimachinery/binary.ts';
 
 // The built-in objects of a template. Source: helm.sh/docs/chart_template_guide/builtin_objects.
 
@@ -93,6 +93,6 @@ export function filesObject(files: ChartFiles): Dict {
     Glob,
     Lines,
     AsConfig: asData(String),
-    AsSecrets: asData(contentBase64),
+    AsSecrets: asData(encodeBase64),
   });
 }

@@ -1,6 +1,4 @@
-import { sha256 } from '@noble/hashes/sha2.js';
-import { bytesToHex } from '@noble/hashes/utils.js';
-import { strToU8 } from 'fflate';
+import { sha256Hex } from '../../../apimachinery/sha256.ts';
 import { toYaml } from '../../../../yaml/index.ts';
 import { formatTime } from '../../../apimachinery/time.ts';
 import { bool, int } from '../../kubectl/arguments/flags.ts';
@@ -38,7 +36,7 @@ function updateDependencies(helm: Helm, folder: string): void {
     repository,
     version: chart.metadata.version,
   }));
-  const digest = `sha256:${bytesToHex(sha256(strToU8(JSON.stringify(dependencies))))}`;
+  const digest = `sha256:${sha256Hex(JSON.stringify(dependencies))}`;
   writeFile(helm, `${folder}/Chart.lock`, toYaml({ dependencies, digest, generated: formatTime(helm.session.nowUs) }));
   helm.session.line(`Saving ${fetched.length} charts\nDeleting outdated charts`);
 }

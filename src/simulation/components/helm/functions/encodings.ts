@@ -1,6 +1,7 @@
 import { sha1 } from '@noble/hashes/legacy.js';
 import { sha256, sha512 } from '@noble/hashes/sha2.js';
 import { bytesToHex } from '@noble/hashes/utils.js';
+import { decodeBase64, encodeBase64 } from '../../../apimachinery/base64.ts';
 import { toYaml, tryYaml } from '../../../../yaml/index.ts';
 import type { Budget } from '../../../apimachinery/go-template/budget.ts';
 import {
@@ -15,10 +16,8 @@ import {
   type Value,
   weightOf,
 } from '../../../apimachinery/go-template/values.ts';
-import { utf8Length } from '../../../apimachinery/utf8.ts';
-import { fromBase64 } from '../../kubectl/base64.ts';
 import { goJson, goJsonIndented } from '../../kubectl/printers/json.ts';
-import { bytesOfContent, contentBase64 } from '../../../apimachinery/binary.ts';
+import { byteLength, bytesOfContent } from '../../../apimachinery/binary.ts';
 
 type Parsed = { readonly value: unknown } | { readonly error: { readonly message: string } };
 
@@ -74,10 +73,10 @@ export const encodingFunctions: Functions = {
       ? (budget.spend(weightOf(parsed.value as Value)), parsed.value as Value)
       : refuse(parsed.error.message);
   }),
-  b64enc: metered('s', (budget, text) => (budget.spend(2 * utf8Length(text)), contentBase64(text))),
+  b64enc: metered('s', (budget, text) => (budget.spend(2 * byteLength(text)), encodeBase64(text))),
   b64dec: fn('s', (text) => {
     const at = text.search(/[^A-Za-z\d+/=\r\n]/);
-    return at < 0 ? fromBase64(text) : `illegal base64 data at input byte ${at}`;
+    return at < 0 ? decodeBase64(text) : `illegal base64 data at input byte ${at}`;
   }),
   sha1sum: digest(sha1),
   sha256sum: digest(sha256),

@@ -1,6 +1,6 @@
+import { encodeBase64 } from '../../../apimachinery/base64.ts';
 import type { Budget } from '../../../apimachinery/go-template/budget.ts';
 import { checkLength, fn, type Functions, metered, refuse } from '../../../apimachinery/go-template/values.ts';
-import { base64 } from '../../kubectl/base64.ts';
 
 const LETTERS = 'abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ';
 const DIGITS = '0123456789';
@@ -16,14 +16,14 @@ export function randomFunctions(draw: (bound: number) => number): Functions {
   const paid = (budget: Budget, length: number): number => (checkLength(length), budget.spend(3 * length), length);
   const from = (alphabet: string) => metered('i', (budget, length) => text(alphabet, paid(budget, length)));
   const pem = (label: string, subject: string): string =>
-    `-----BEGIN ${label}-----\n${base64(`${subject} ${text(LETTERS, 24)}`)}\n-----END ${label}-----\n`;
+    `-----BEGIN ${label}-----\n${encodeBase64(`${subject} ${text(LETTERS, 24)}`)}\n-----END ${label}-----\n`;
   const certificate = (name: string) => ({ Cert: pem('CERTIFICATE', `CN=${name}`), Key: pem('RSA PRIVATE KEY', name) });
   return {
     randAlphaNum: from(LETTERS + DIGITS),
     randAlpha: from(LETTERS),
     randNumeric: from(DIGITS),
     randAscii: from(PRINTABLE),
-    randBytes: metered('i', (budget, length) => base64(text(PRINTABLE, paid(budget, length)))),
+    randBytes: metered('i', (budget, length) => encodeBase64(text(PRINTABLE, paid(budget, length)))),
     randInt: fn('ii', (min, max) =>
       max > min ? BigInt(min + draw(Math.min(max - min, 0x7fffffff))) : refuse('invalid argument to Intn'),
     ),

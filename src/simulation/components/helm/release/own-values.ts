@@ -1,7 +1,7 @@
+import { decodeBase64, encodeBase64 } from '../../../apimachinery/base64.ts';
 import { textOf } from '../../../apimachinery/go-template/format.ts';
 import type { Dict, Value } from '../../../apimachinery/go-template/values.ts';
 import type { KubeObject } from '../../../apimachinery/meta.ts';
-import { base64, fromBase64 } from '../../kubectl/base64.ts';
 import { leavesOf } from '../chart/values.ts';
 
 // Sharing a session warns about Secrets, unless they hold nothing that the user might want to keep private.
@@ -38,7 +38,7 @@ export function generatedValues({ data, stringData }: KubeObject, { config, char
   const isGiven = (text: string): boolean => given.some((one) => (one.length < 4 ? text === one : text.includes(one)));
   const encoded = [
     ...Object.values(data ?? {}).map(String),
-    ...Object.values(stringData ?? {}).map((text) => base64(String(text))),
+    ...Object.values(stringData ?? {}).map((text) => encodeBase64(String(text))),
   ];
-  return encoded.filter((value) => !isGiven(value) && !isGiven(fromBase64(value)));
+  return encoded.filter((value) => !isGiven(value) && !isGiven(decodeBase64(value)));
 }

@@ -1,13 +1,14 @@
-import { gzipSync, strToU8 } from 'fflate';
+import { toBase64 } from '@exodus/bytes/base64.js';
+import { gzipSync } from 'fflate';
+import { bytesOfContent } from '../../../apimachinery/binary.ts';
+import { decodeBase64, encodeBase64 } from '../../../apimachinery/base64.ts';
 import type { Dict } from '../../../apimachinery/go-template/values.ts';
 import { gunzipContent, isGzip } from '../../../apimachinery/gzip.ts';
 import type { KubeObject } from '../../../apimachinery/meta.ts';
 import { isNotFound } from '../../../apimachinery/status.ts';
 import { isDNS1123Subdomain } from '../../../apimachinery/validation.ts';
 import type { Process } from '../../../engine/index.ts';
-import { decodeBase64, encodeBase64Bytes } from '../../../kinds/base64.ts';
 import { builtIn } from '../../kubectl/arguments/mapping.ts';
-import { base64 } from '../../kubectl/base64.ts';
 import { goJson } from '../../kubectl/printers/json.ts';
 import { placeOf } from '../../kubectl/session.ts';
 import { type Chart, dataFiles, type Metadata } from '../chart/chart.ts';
@@ -18,7 +19,6 @@ import { fail } from '../error.ts';
 import { unixSeconds } from '../functions/dates.ts';
 import { tryJson } from '../functions/encodings.ts';
 import { hasCredentials } from './own-values.ts';
-import { contentBase64 } from '../../../apimachinery/binary.ts';
 
 export type ReleaseStatus =
   | 'deployed'
@@ -68,7 +68,7 @@ const secretName = ({ name, version }: Release): string => `sh.helm.release.v1.$
 
 export function storedChart(chart: Chart): Release['chart'] {
   const stored = (files: Iterable<[string, string]>): StoredFile[] =>
-    [...files].map(([name, text]) => ({ name, data: contentBase64(text) }));
+    [...files].map(([name, text]) => ({ name, data: encodeBase64(text) }));
   const templates = stored([...chart.files].filter(([path]) => path.startsWith('templates/')));
   return { metadata: chart.metadata, templates, values: computeValues(chart, {}), files: stored(dataFiles(chart)) };
 }
@@ -118,7 +118,7 @@ export function* findRevision(helm: Helm, name: string): Process<Release> {
 export function* saveRevision(helm: Helm, release: Release, verb: 'create' | 'update' = 'update'): Process<void> {
   const { session } = helm;
   const { labels: { createdAt: _created, modifiedAt: _modified, ...labels } = {}, ...record } = release;
-  const data = { release: base64(encodeBase64Bytes([...gzipSync(strToU8(goJson(record)), { mtime: 0 })])) };
+  const data = { release: encodeBase64(toBase64(gzipSync(bytesOfContent(goJson(record)), { mtime: 0 }))) };
   if (!hasCredentials(release)) helm.context.onGenerated([data.release]);
   const metadata = {
     name: secretName(release),

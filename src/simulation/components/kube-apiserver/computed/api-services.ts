@@ -1,6 +1,6 @@
 import { compareStrings } from '../../../apimachinery/equality.ts';
 import type { KubeObject } from '../../../apimachinery/meta.ts';
-import { sha256 } from '../../../apimachinery/sha256.ts';
+import { sha256Hex } from '../../../apimachinery/sha256.ts';
 import { API_SERVICES } from '../aggregator/extensions.ts';
 import type { ServiceReference } from '../backends.ts';
 import { servedGroups } from '../discovery/resources.ts';
@@ -150,9 +150,6 @@ function apiService(
 
 /** Derives a stable UID from the name, formatted like a random UUID. */
 function uidOf(name: string): string {
-  const digits = [...sha256(name)]
-    .slice(0, 16)
-    .map((byte) => byte.toString(16).padStart(2, '0'))
-    .join('');
+  const digits = sha256Hex(name).slice(0, 32);
   return `${digits.slice(0, 8)}-${digits.slice(8, 12)}-4${digits.slice(13, 16)}-a${digits.slice(17, 20)}-${digits.slice(20)}`;
 }

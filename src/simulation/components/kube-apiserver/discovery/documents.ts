@@ -1,6 +1,6 @@
+import { toBase64 } from '@exodus/bytes/base64.js';
 import { apiVersionOf } from '../../../apimachinery/group.ts';
-import { sha256 } from '../../../apimachinery/sha256.ts';
-import { encodeBase64Bytes } from '../../../kinds/base64.ts';
+import { sha256Of } from '../../../apimachinery/sha256.ts';
 import type { ServedGroup, ServedResource, ServedSubresource, ServedVersion } from './resources.ts';
 
 /** GET /api */
@@ -60,7 +60,7 @@ function entryOf({
     verbs,
     ...(shortNames.length > 0 ? { shortNames } : {}),
     ...(categories.length > 0 ? { categories } : {}),
-    ...(stored ? { storageVersionHash: encodeBase64Bytes(sha256(`${group}/${version}/${kind}`).slice(0, 8)) } : {}),
+    ...(stored ? { storageVersionHash: toBase64(sha256Of(`${group}/${version}/${kind}`).slice(0, 8)) } : {}),
   };
 }
 

@@ -1,4 +1,6 @@
-import { decodeBase64Url, encodeBase64Url } from '../../../apimachinery/base64-url.ts';
+import { toBase64url } from '@exodus/bytes/base64.js';
+import { bytesOfContent } from '../../../apimachinery/binary.ts';
+import { decodeBase64 } from '../../../apimachinery/base64.ts';
 import { readJson } from '../../../apimachinery/json-syntax.ts';
 import { quote } from '../../../apimachinery/go-format.ts';
 
@@ -13,15 +15,14 @@ interface ContinueToken {
 /** Source: kubernetes v1.32 staging/src/k8s.io/apiserver/pkg/storage/continue.go, EncodeContinue. */
 export function encodeContinue({ revision, start }: ContinueToken): string {
   // This matches Go's JSON. The key ends in a NUL, which JSON has to escape.
-  return encodeBase64Url(JSON.stringify({ v: 'meta.k8s.io/v1', rv: revision, start }));
+  return toBase64url(bytesOfContent(JSON.stringify({ v: 'meta.k8s.io/v1', rv: revision, start })));
 }
 
 /** Returns the decoded token or an error message. Source: the same file, DecodeContinue. */
 export function decodeContinue(text: string): ContinueToken | string {
-  const decoded = decodeBase64Url(text);
-  if (typeof decoded !== 'string')
-    return `continue key is not valid: illegal base64 data at input byte ${decoded.illegalAt}`;
-  const token = parse(decoded);
+  const illegalAt = /[^\w-]/.exec(text)?.index ?? (text.length % 4 === 1 ? text.length : -1);
+  if (illegalAt >= 0) return `continue key is not valid: illegal base64 data at input byte ${illegalAt}`;
+  const token = parse(decodeBase64(text));
   if (typeof token === 'string') return token;
   if (token.v !== 'meta.k8s.io/v1')
     return `continue key is not valid: server does not recognize this encoded version ${quote(String(token.v ?? ''))}`;

@@ -1,9 +1,9 @@
-import { sha256 } from '../../../apimachinery/sha256.ts';
+import { encodeBase64 } from '../../../apimachinery/base64.ts';
+import { sha256Hex } from '../../../apimachinery/sha256.ts';
 import { isConflict, isNotFound } from '../../../apimachinery/status.ts';
 import { formatTime } from '../../../apimachinery/time.ts';
 import { isFailure, type SharedInformer, type Workqueue } from '../../../client-go/index.ts';
 import type { Process } from '../../../engine/index.ts';
-import { encodeBase64 } from '../../../kinds/base64.ts';
 import { readRequest, type Subject } from '../../../kinds/certificates/certification-request.ts';
 import { certificateSigningRequests } from '../api-resources.ts';
 import type { ControllerContext, SyncResult } from '../context.ts';
@@ -74,10 +74,7 @@ export class CsrSigner {
   private certificateFor({ spec }: Csr, { commonName, organizations }: Subject): string {
     const { nowUs } = this.context;
     const life = Math.min(spec.expirationSeconds ?? YEAR_SECONDS, YEAR_SECONDS);
-    const serial = sha256(`${spec.request}${nowUs}`)
-      .slice(0, 16)
-      .map((byte) => byte.toString(16).padStart(2, '0'))
-      .join('');
+    const serial = sha256Hex(`${spec.request}${nowUs}`).slice(0, 32);
     const words = `simulated certificate\nserial: ${serial}\nissuer: CN=kubernetes\nsubject: ${[...organizations.map((one) => `O=${one}`), `CN=${commonName}`].join(', ')}\nnot before: ${formatTime(nowUs)}\nnot after: ${formatTime(nowUs + life * 1_000_000)}\nusages: ${(spec.usages ?? []).join(', ')}\n`;
     const lines = encodeBase64(words).match(/.{1,64}/g) ?? [];
     return `-----BEGIN CERTIFICATE-----\n${lines.join('\n')}\n-----END CERTIFICATE-----\n`;

@@ -1,10 +1,10 @@
 import type { Secret, ServiceAccount } from 'kubernetes-types/core/v1.d.ts';
+import { encodeBase64 } from '../../../apimachinery/base64.ts';
 import { signToken } from '../../../apimachinery/jwt.ts';
 import { objectKey, splitKey, type Typed } from '../../../apimachinery/meta.ts';
 import { isConflict, isNotFound } from '../../../apimachinery/status.ts';
 import { isFailure, resources, type SharedInformer, type Workqueue } from '../../../client-go/index.ts';
 import type { Process } from '../../../engine/index.ts';
-import { encodeBase64 } from '../../../kinds/base64.ts';
 import type { ControllerContext, SyncResult } from '../context.ts';
 import { textOf } from '../failures.ts';
 

@@ -1,10 +1,11 @@
-import { base32Hash } from '../base32-hash.ts';
+import { toBase32 } from '@exodus/bytes/base32.js';
+import { sha256Of } from '../../../apimachinery/sha256.ts';
 
 /**
  * Appends the first 16 characters of the base32-encoded SHA-256. Source: kubernetes v1.32
  * pkg/proxy/iptables/proxier.go, portProtoHash.
  */
-const name = (prefix: string, text: string): string => `${prefix}${base32Hash(text, 16)}`;
+const name = (prefix: string, text: string): string => `${prefix}${toBase32(sha256Of(text)).slice(0, 16)}`;
 
 /**
  * The chain for a port's endpoints on all nodes. `portName` is `namespace/name:port`, or `namespace/name` if unnamed.

@@ -1,11 +1,12 @@
-import { base32Hash } from '../base32-hash.ts';
+import { toBase32 } from '@exodus/bytes/base32.js';
+import { sha256Of } from '../../../apimachinery/sha256.ts';
 import type { Address, ServicePort } from '../service-ports.ts';
 
 const MOST = 128;
 
 /** Source: kubernetes v1.32 pkg/proxy/nftables/proxier.go, hashAndTruncate. */
 function hashed(name: string): string {
-  const whole = `${base32Hash(name, 8)}-${name}`;
+  const whole = `${toBase32(sha256Of(name)).slice(0, 8)}-${name}`;
   return whole.length > MOST ? `${whole.slice(0, MOST - 3)}...` : whole;
 }
 

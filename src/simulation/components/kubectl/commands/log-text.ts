@@ -1,12 +1,12 @@
+import { joinBytes, splitBytes } from '../../../apimachinery/binary.ts';
 import { formatMicroTime } from '../../../apimachinery/time.ts';
 import { type LogLine, outputOf } from '../../../contracts/kubelet.ts';
-import { utf8Bytes } from '../base64.ts';
 
 export interface LogAnswer {
   readonly lines: readonly LogLine[];
 }
 
-/** Formats the lines of one log. Differs: `--limit-bytes` drops a character that it would cut in two. */
+/** Formats the lines of one log. */
 export class LogText {
   private isContinued = false;
   private leftBytes: number;
@@ -30,6 +30,8 @@ export class LogText {
     this.isContinued = line.isPartial === true;
     const text = time + outputOf([line]);
     if (this.leftBytes === Infinity) return prefix + text;
-    return prefix + [...text].filter((character) => (this.leftBytes -= utf8Bytes(character).length) >= 0).join('');
+    const bytes = splitBytes(text).slice(0, this.leftBytes);
+    this.leftBytes -= bytes.length;
+    return prefix + joinBytes(bytes);
   }
 }

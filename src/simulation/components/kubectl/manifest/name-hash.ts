@@ -1,6 +1,5 @@
 import type { KubeObject } from '../../../apimachinery/meta.ts';
-import { sha256 } from '../../../apimachinery/sha256.ts';
-import { utf8Bytes } from '../base64.ts';
+import { sha256Hex } from '../../../apimachinery/sha256.ts';
 import { goJson } from '../printers/json.ts';
 
 const LENGTH = 10;
@@ -23,9 +22,7 @@ export function nameHash({ kind, metadata: { name }, data, binaryData, immutable
     ...(immutable === undefined ? {} : { immutable }),
     ...(binaryData && Object.keys(binaryData).length > 0 ? { binaryData } : {}),
   };
-  const hex = sha256(String.fromCharCode(...utf8Bytes(goJson(content))))
-    .map((byte) => byte.toString(16).padStart(2, '0'))
-    .join('');
+  const hex = sha256Hex(goJson(content));
   return [...hex.slice(0, LENGTH)].map((rune) => safe.get(rune) ?? rune).join('');
 }
 

@@ -1,3 +1,4 @@
+import { decodeBase64 } from '../../../apimachinery/base64.ts';
 import { quote } from '../../../apimachinery/go-format.ts';
 import { TemplateError } from '../../../apimachinery/go-template/error.ts';
 import { textOf } from '../../../apimachinery/go-template/format.ts';
@@ -11,8 +12,6 @@ import {
   type Value,
 } from '../../../apimachinery/go-template/values.ts';
 import { LimitError } from '../../../apimachinery/limit-error.ts';
-import { decodeBase64 } from '../../../kinds/base64.ts';
-import { fromBase64 } from '../base64.ts';
 import { fail } from '../errors.ts';
 
 const find = (root: Value, ...keys: Value[]): Value =>
@@ -24,7 +23,7 @@ const find = (root: Value, ...keys: Value[]): Value =>
 /** Source: cli-runtime printers/template.go. */
 const functions: Functions = {
   exists: fn('ad*', (...args) => (find(...args) ?? null) !== null),
-  base64decode: fn('s', fromBase64, { character: 1 }),
+  base64decode: fn('s', decodeBase64, { character: 1 }),
 };
 
 const comparison = (holds: (a: number, b: number) => boolean) =>

@@ -1,3 +1,4 @@
+import { readableText } from '../../../apimachinery/binary.ts';
 import { goEscaped } from '../../../apimachinery/json-escapes.ts';
 
 /** Go's encoding/json: keys of maps sorted, HTML characters escaped. */
@@ -36,4 +37,4 @@ function write(value: unknown, indent: string | undefined, margin: string): stri
   return `${open}\n${parts.map((part) => inner + part).join(',\n')}\n${margin}${close}`;
 }
 
-const jsonString = (text: string): string => goEscaped(JSON.stringify(text));
+const jsonString = (text: string): string => goEscaped(JSON.stringify(readableText(text)));

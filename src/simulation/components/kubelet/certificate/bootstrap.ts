@@ -1,9 +1,9 @@
 import type { CertificateSigningRequest } from 'kubernetes-types/certificates/v1.d.ts';
+import { decodeBase64 } from '../../../apimachinery/base64.ts';
 import { ALPHABET } from '../../../apimachinery/hash.ts';
 import type { Typed } from '../../../apimachinery/meta.ts';
 import { Client, isFailure, type Resource } from '../../../client-go/index.ts';
 import type { Actor, Process } from '../../../engine/index.ts';
-import { decodeBase64 } from '../../../kinds/base64.ts';
 import { writeRequest } from '../../../kinds/certificates/certification-request.ts';
 import { machineFiles } from '../../../linux/index.ts';
 import { toYaml, tryYaml } from '../../../../yaml/index.ts';

@@ -1,7 +1,7 @@
+import { encodeBase64 } from '../../../apimachinery/base64.ts';
 import type { RequestHeaders } from '../../../contracts/programs.ts';
 import { notSimulatedNote } from '../../../contracts/support.ts';
 import type { Process } from '../../../engine/index.ts';
-import { encodeBase64 } from '../../../kinds/base64.ts';
 import { readAll } from '../../shell/streams.ts';
 import type { NetworkCall } from '../network-io.ts';
 import type { Target } from '../reach.ts';

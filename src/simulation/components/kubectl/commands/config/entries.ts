@@ -1,9 +1,9 @@
+import { encodeBase64 } from '../../../../apimachinery/base64.ts';
 import { compareStrings } from '../../../../apimachinery/equality.ts';
 import { bool, text } from '../../arguments/flags.ts';
 import type { Flags } from '../../arguments/parse.ts';
 import type { Command } from '../../command.ts';
 import { fail, usage } from '../../errors.ts';
-import { base64 } from '../../base64.ts';
 import type { Session } from '../../session.ts';
 import { FILE_FIELD, type Kubeconfig, pathOf, readKubeconfig, writeKubeconfig } from './kubeconfig.ts';
 
@@ -63,7 +63,7 @@ const setter = (name: string, kind: Kind, fields: readonly string[], switches: r
       delete body['embed-certs'];
       for (const field of files) {
         delete body[flags.bool('embed-certs') ? field : `${field}-data`];
-        if (flags.bool('embed-certs')) body[`${field}-data`] = base64(readEmbedded(session, flags, field));
+        if (flags.bool('embed-certs')) body[`${field}-data`] = encodeBase64(readEmbedded(session, flags, field));
       }
     }
     writeKubeconfig(

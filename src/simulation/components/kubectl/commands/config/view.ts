@@ -1,7 +1,7 @@
+import { encodeBase64 } from '../../../../apimachinery/base64.ts';
 import type { KubeObject } from '../../../../apimachinery/meta.ts';
 import { bool, outputFlags } from '../../arguments/flags.ts';
 import type { Flags } from '../../arguments/parse.ts';
-import { base64 } from '../../base64.ts';
 import type { Command } from '../../command.ts';
 import { fail, usage } from '../../errors.ts';
 import { jsonInOrder } from '../../printers/json.ts';
@@ -57,7 +57,7 @@ function embedded<T>(
     if (!FILE_FIELD.test(key)) return [key, value];
     const path = String(value);
     const text = context.readFile?.(pathOf(context).replace(/[^/]*$/, '') + path) ?? context.readFile?.(path);
-    return [`${key}-data`, base64(text ?? fail(`open ${path}: no such file or directory`))];
+    return [`${key}-data`, encodeBase64(text ?? fail(`open ${path}: no such file or directory`))];
   });
   return Object.fromEntries(entries) as Record<string, T | string>;
 }

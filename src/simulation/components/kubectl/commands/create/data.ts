@@ -1,6 +1,7 @@
+import { configMapFields } from '../../manifest/config-map-fields.ts';
+import { encodeBase64 } from '../../../../apimachinery/base64.ts';
 import type { KubeObject } from '../../../../apimachinery/meta.ts';
 import { compareStrings } from '../../../../apimachinery/equality.ts';
-import { base64 } from '../../base64.ts';
 import { bool, strings, text, texts } from '../../arguments/flags.ts';
 import { builtIn } from '../../arguments/mapping.ts';
 import type { Flags } from '../../arguments/parse.ts';
@@ -87,21 +88,10 @@ export const configMap: Command = generator({
   mapping: builtIn('', 'configmaps'),
   options: { context: 'failed to create configmap: ' },
   make: (session, name, { flags }) => {
-    const entries = dataOf(session, flags, 'configmap', name);
-    const text = entries.filter(([, value]) => !isBinary(value));
-    const binary = entries.filter(([, value]) => isBinary(value)).map(([key, value]) => [key, base64(value)] as const);
-    return {
-      apiVersion: 'v1',
-      kind: 'ConfigMap',
-      metadata: named(name),
-      ...(text.length > 0 ? { data: Object.fromEntries(text) } : {}),
-      ...(binary.length > 0 ? { binaryData: Object.fromEntries(binary) } : {}),
-    };
+    const fields = configMapFields(dataOf(session, flags, 'configmap', name));
+    return { apiVersion: 'v1', kind: 'ConfigMap', metadata: named(name), ...fields };
   },
 });
-
-/** In a file that isn't UTF-8, raw bytes are read as lone surrogates. See KubectlContext.readFile. */
-const isBinary = (value: string): boolean => /[\udc80-\udcff]/.test(value);
 
 const generic = generator({
   name: 'generic',
@@ -109,7 +99,7 @@ const generic = generator({
   mapping: builtIn('', 'secrets'),
   options: { context: 'failed to create secret ' },
   make: (session, name, { flags }) => {
-    const data = dataOf(session, flags, 'secret', name).map(([key, value]) => [key, base64(value)] as const);
+    const data = dataOf(session, flags, 'secret', name).map(([key, value]) => [key, encodeBase64(value)] as const);
     return {
       apiVersion: 'v1',
       kind: 'Secret',
@@ -146,7 +136,7 @@ const dockerRegistry = generator({
       flags.text('docker-password'),
       flags.text('docker-email'),
     ];
-    const entry = { username, password, ...(email ? { email } : {}), auth: base64(`${username}:${password}`) };
+    const entry = { username, password, ...(email ? { email } : {}), auth: encodeBase64(`${username}:${password}`) };
     if (flags.list('from-file').length > 0)
       return secretOf(
         name,
@@ -154,7 +144,7 @@ const dockerRegistry = generator({
           flags
             .list('from-file')
             .flatMap((spec) => fileEntries(session, spec.includes('=') ? spec : `.dockerconfigjson=${spec}`))
-            .map(([key, value]) => [key, base64(value)]),
+            .map(([key, value]) => [key, encodeBase64(value)]),
         ),
         'kubernetes.io/dockerconfigjson',
       );
@@ -163,7 +153,7 @@ const dockerRegistry = generator({
         'either --from-file or the combination of --docker-username, --docker-password and --docker-server is required',
       );
     const config = JSON.stringify({ auths: { [flags.text('docker-server')]: entry } });
-    return secretOf(name, { '.dockerconfigjson': base64(config) }, 'kubernetes.io/dockerconfigjson');
+    return secretOf(name, { '.dockerconfigjson': encodeBase64(config) }, 'kubernetes.io/dockerconfigjson');
   },
 });
 
@@ -186,7 +176,7 @@ const tls = generator({
       apiVersion: 'v1',
       kind: 'Secret',
       metadata: named(name),
-      data: { 'tls.crt': base64(cert), 'tls.key': base64(key) },
+      data: { 'tls.crt': encodeBase64(cert), 'tls.key': encodeBase64(key) },
       type: 'kubernetes.io/tls',
     };
   },

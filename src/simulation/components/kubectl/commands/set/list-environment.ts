@@ -1,10 +1,10 @@
+import { decodeBase64 } from '../../../../apimachinery/base64.ts';
 import type { KubeObject } from '../../../../apimachinery/meta.ts';
 import { isStatusFailure } from '../../../../apimachinery/status.ts';
 import type { Process } from '../../../../engine/index.ts';
 import { builtIn } from '../../arguments/mapping.ts';
 import type { Flags } from '../../arguments/parse.ts';
 import type { Info } from '../../arguments/targets.ts';
-import { fromBase64 } from '../../base64.ts';
 import type { Session } from '../../session.ts';
 import { type Container, containersOf } from './template.ts';
 
@@ -56,5 +56,5 @@ function* resolved(session: Session, namespace: string, name: string, from: Valu
   );
   const data = isStatusFailure(found) ? undefined : ((found as KubeObject).data as Record<string, string> | undefined);
   if (data?.[reference.key] === undefined) return `# ${name} from ${sourceText(from)}`;
-  return `${name}=${from.secretKeyRef ? fromBase64(data[reference.key]) : data[reference.key]}`;
+  return `${name}=${from.secretKeyRef ? decodeBase64(data[reference.key]) : data[reference.key]}`;
 }

@@ -1,4 +1,5 @@
-import { base64 } from '../../base64.ts';
+import { configMapFields } from '../config-map-fields.ts';
+import { encodeBase64 } from '../../../../apimachinery/base64.ts';
 import { fail } from '../../errors.ts';
 import { readBelow } from './load.ts';
 import type { Generator, GeneratorOptions, Kustomization, Target, Workspace } from './plan.ts';
@@ -57,7 +58,7 @@ function generate(
     ...(generator.files ?? []).map((spec) => fileOf(spec, read)),
     ...(generator.literals ?? []).map(literal),
   ];
-  const data = Object.fromEntries(pairs.map(([key, value]) => [key, kind === 'Secret' ? base64(value) : value]));
+  const encoded = () => Object.fromEntries(pairs.map(([key, value]) => [key, encodeBase64(value)]));
   const labels = { ...plan.generatorOptions?.labels, ...generator.options?.labels };
   const annotations = { ...plan.generatorOptions?.annotations, ...generator.options?.annotations };
   const metadata = {
@@ -70,8 +71,9 @@ function generate(
     apiVersion: 'v1',
     kind,
     metadata,
-    data,
-    ...(kind === 'Secret' ? { type: generator.type ?? 'Opaque' } : {}),
+    ...(kind === 'Secret'
+      ? { data: encoded(), type: generator.type ?? 'Opaque' }
+      : { data: {}, ...configMapFields(pairs) }),
     ...(options.immutable ? { immutable: true } : {}),
   };
   return { object, hashed: !options.disableNameSuffixHash };
