@@ -57,7 +57,12 @@ export const importTable: readonly Room[] = [
   { room: 'yaml', mayImport: [], packages: [] },
   { room: 'simulation/loading', mayImport: [], packages: [] },
   { room: versions, mayImport: [], packages: [] },
-  { room: 'simulation/engine', mayImport: [versions], typesOnly: ['simulation/loading'], packages: [] },
+  {
+    room: 'simulation/engine',
+    mayImport: [versions],
+    typesOnly: ['simulation/loading', 'simulation/contracts'],
+    packages: [],
+  },
   { room: 'simulation/apimachinery/duration', mayImport: [], packages: [] },
   {
     room: 'simulation/apimachinery',

@@ -9,7 +9,7 @@ import { openRun } from '../harness/session-run.ts';
 export const lessonReleases = ['f19bb757', '7c079287', 'bce8a69d', '664ef999', 'e6f436fa', '1a75718f'] as const;
 
 /** Reads the samples that a release produced. `released` returns a sample's path. */
-export function samplesOf(commit: '67de7cb' | '3823ad8' | (typeof lessonReleases)[number]) {
+export function samplesOf(commit: '67de7cb' | '3823ad8' | 'earlier-rules' | (typeof lessonReleases)[number]) {
   const released = (name: string): string => join(import.meta.dirname, commit, name);
   const textOf = (name: string): string => readFileSync(released(name), 'utf8');
   return { released, textOf, jsonOf: <T = unknown>(name: string): T => JSON.parse(textOf(name)) as T };

@@ -1,8 +1,8 @@
 /**
  * The revision of the simulation's rules that new sessions get. A session keeps the revision that it was made with.
- * src/simulation/cluster/assembly/revisions.ts lists what differs between them.
+ * src/simulation/contracts/leniency.ts lists what differs between them.
  */
-export const CURRENT_REVISION = 8;
+export const CURRENT_REVISION = 9;
 
 /** The revision of the last release that didn't record one. It's also the first release with homework. */
 export const LAST_UNRECORDED_REVISION = 3;

@@ -1,107 +1,133 @@
-/** Mistakes and unsupported features that simulated programs let pass. By default, each of them is an error. */
-export interface ProgramLeniency {
+/**
+ * The earlier behaviors that stored work depends on, each with the first revision that no longer has it. CONTRIBUTING.md
+ * says when a change needs a row.
+ */
+export const removedInRevision = {
+  /** If a server's program exits, whatever is wrong with its command, files or user, a placeholder takes its place. */
+  keepsServersRunning: 2,
+  /** An image that the registry doesn't list can be pulled under any name and tag. */
+  servesUnlistedImages: 2,
   /** A shell that doesn't run as root can write where only root can. */
-  readonly ignoresFileOwners?: boolean;
-  /** The owners, modes and sizes of volumes aren't enforced, `chmod` and `chown` succeed, and `ln -s` copies. */
-  readonly ignoresFileModes?: boolean;
-  /** Servers and tools work without the capabilities that they need. */
-  readonly ignoresCapabilities?: boolean;
-  /** Linux commands ignore the options and operands that they don't implement. */
-  readonly ignoresCommandOptions?: boolean;
-  /** A build runs only the `RUN`s that redirect to a file, and ignores `ARG`, `--target` and wrong flags. */
-  readonly ignoresBuildErrors?: boolean;
-  /** The shell ignores the options, limits and `${name@x}` operators that it doesn't support. */
-  readonly ignoresShellOptions?: boolean;
+  ignoresFileOwners: 2,
+
+  /** New ext4 disks have no `lost+found`, so a database can use a disk's root as its data directory. */
+  createsEmptyDisks: 3,
+  /** An `nfs` volume is a directory on the node, and needs no server. */
+  mountsNfsLocally: 3,
+  /** Kubernetes' own components start despite a wrong command, flag or configuration file. */
+  ignoresComponentConfiguration: 3,
+  /** In the terminal, curl and wget get a placeholder page for any public URL. */
+  answersUrlsWithPlaceholder: 3,
+  /** CoreDNS uses its usual configuration, whatever its Corefile says. */
+  ignoresCorefile: 3,
+  /** On the user's machine, `etcdutl snapshot restore` restores the cluster even with `--data-dir`. */
+  ignoresEtcdDataDirectory: 3,
+
+  /** Kustomize doesn't check a kustomization, ignores `replacements` and `behavior`, and hashes a generated name too. */
+  skipsKustomizeFields: 4,
+  /** kubeadm ignores the flags that it doesn't simulate and reads no configuration file, and no package is upgraded. */
+  ignoresKubeadmSettings: 4,
+  /** The user's machine has no `/root` and no `/opt`. */
+  lacksSystemDirectories: 4,
+  /** After `ssh`, kubectl has no editor and no keyboard, and reads all of its standard input. */
+  hasNoTerminalOnNodes: 4,
   /** In a container, Ctrl-C interrupts only a command that was typed at a shell's prompt. */
-  readonly ignoresInterrupts?: boolean;
-  /** `timeout` and `kill %1` don't end a command's own jobs, and in the terminal only a job's shell can kill it. */
-  readonly leavesJobsRunning?: boolean;
-  /** The text of sed's `a`, `i` and `c` loses its leading spaces, and `\n` in it is the letter. */
-  readonly trimsSedText?: boolean;
-  /** Text tools accept invalid values, lack some options, and misread forms such as `sed 0,/a/` and `head -n -1`. */
-  readonly misreadsToolArguments?: boolean;
-  /** The ports, timers and memory of `node`, `python` and `nc` outlast them, and an editor outlasts its command. */
-  readonly keepsProgramResources?: boolean;
-  /** A container's command can't be a script, `$PATH` isn't searched for one, and `WORKDIR` ends with the build. */
-  readonly findsNoScripts?: boolean;
-  /** A container's last output gets a newline if it has none, or is lost if the container has a stdin or is killed. */
-  readonly dropsUnfinishedLines?: boolean;
-  /** `export`, `local` and the like split `NAME=VALUE` into words, and don't expand `~` in it. */
-  readonly splitsDeclarations?: boolean;
-  /** `tar` and `ps` ignore the options that they don't support. */
-  readonly ignoresToolOptions?: boolean;
-  /** A script that needs a feature that its interpreter lacks exits with 0. */
-  readonly skipsUnsupportedScripts?: boolean;
-  /** SQL statements that change a setting or the schema in an unsupported way succeed without an effect. */
-  readonly skipsUnsupportedSql?: boolean;
-  /** PostgreSQL initializes a data directory that already has files. */
-  readonly acceptsUsedDataDirectory?: boolean;
-  /** curl ignores unknown and unsupported options, `--fail`, `--retry`, missing files, and every URL but the first. */
-  readonly ignoresCurlOptions?: boolean;
+  ignoresInterrupts: 4,
+  /** A container's command can't be a script, and `$PATH` isn't searched for one. */
+  findsNoScripts: 4,
+  /** `export`, `local` and the like split `NAME=VALUE` into words. */
+  splitsDeclarations: 4,
+  /** The owners, modes and sizes of volumes aren't enforced, nor are capabilities, and `ln -s` copies. */
+  ignoresPermissions: 4,
+  /** A build runs only the `RUN`s that redirect to a file, and ignores `ARG`, `--target`, wrong flags and `WORKDIR`. */
+  ignoresBuildErrors: 4,
   /** ingress-nginx ignores the annotations for canaries, source ranges, authentication and the upstream's host. */
-  readonly ignoresIngressAnnotations?: boolean;
-  /** An HTTPS probe succeeds against a plain HTTP port, and nginx starts without its certificate. */
-  readonly ignoresTlsSettings?: boolean;
+  ignoresIngressAnnotations: 4,
   /** In a kubeadm cluster, kube-proxy ignores its configuration file and `--proxy-mode`. */
-  readonly ignoresKubeProxyMode?: boolean;
-  /** The API server starts and passes its health checks without etcd, so the kubelet doesn't restart it. */
-  readonly ignoresEtcdHealth?: boolean;
-  /** Components ignore the timings in their flags and files, and the kubelet its eviction and back-off settings. */
-  readonly ignoresRecoverySettings?: boolean;
+  ignoresKubeProxyMode: 4,
+
+  /** After kubectl is killed, `drain` keeps evicting pods. */
+  keepsDraining: 5,
+  /** `kubectl apply`, `create` and `diff` use all objects of a file, whatever `-l` selects. */
+  ignoresManifestSelector: 5,
+  /** The text of sed's `a`, `i` and `c` loses its leading spaces, and `\n` in it is the letter. */
+  trimsSedText: 5,
+  /**
+   * The API server runs without etcd, components ignore their timings, and the kubelet ignores its eviction settings.
+   * Without kubeadm, its `config.yaml` has no `containerRuntimeEndpoint`, so rewriting that breaks nothing.
+   */
+  ignoresRecoverySettings: 5,
+  /** No version has the feature gates that were simulated later. */
+  lacksLaterGates: 5,
+
   /**
    * CPU time is shared by demand, starting and computing take a fixed time, and memory is fixed or measured rarely. A
    * memory limit applies only after the process has started.
    */
-  readonly ignoresCgroups?: boolean;
-  /** The server of an unknown image logs nothing, so a saved or graded log is empty. */
-  readonly hidesPlaceholders?: boolean;
-  /** kubectl in a container always reads its input, so a `while read` loop around it ends after one line. */
-  readonly consumesKubectlInput?: boolean;
+  ignoresCgroups: 6,
+  /** Admission webhooks are never called, APIServices can't be written, and metrics-server needs none. */
+  ignoresApiExtensions: 6,
+  /** kubeadm ignores validity periods, and kubectl's client certificate never expires. */
+  ignoresCertificateExpiry: 6,
+  /** `kubectl apply --force` recreates nothing, and `kubectl logs -l` prints whole logs. */
+  dropsFlagValues: 6,
   /** Most servers listen on every address whatever their settings, and `kubectl port-forward` uses the pod's IP. */
-  readonly ignoresBindAddresses?: boolean;
+  ignoresBindAddresses: 6,
   /** Redirections, `tee`, `gzip` and databases ignore a full volume, and a copy of a file of zeros takes no space. */
-  readonly ignoresWriteErrors?: boolean;
-  /** The last part of an image's name decides what it runs, so `acme/node` is Node.js and a distroless image has a shell. */
-  readonly guessesImageContents?: boolean;
-  /** Except in DNS debugging images, `nslookup` is BusyBox's, which doesn't search for a name that has a dot. */
-  readonly usesBusyboxNslookup?: boolean;
-  /** Nothing answers on a pod's `hostPort`. */
-  readonly ignoresHostPorts?: boolean;
+  ignoresWriteErrors: 6,
   /**
    * The terminal's machine has no kubeconfig file, `/etc`, `sudo`, `kustomize`, `kind`, `helm`, `docker save` or
    * `docker load`, and only a few minikube commands.
    */
-  readonly lacksLabTools?: boolean;
+  lacksLabTools: 6,
   /**
-   * Archives are read despite damage, Helm accepts flags and input that the real one rejects, and `base64` and
-   * `sha256sum` take binary data for text. Helm also keeps its earlier release states, reused values and literals,
-   * and a template can do more work.
+   * The last part of an image's name decides what it runs, so `acme/node` is Node.js and a distroless image has a shell.
+   * An unknown program exits in any pod whose restart policy isn't Always, even if it has a port.
    */
-  readonly skipsInputChecks?: boolean;
+  guessesImageContents: 6,
+
   /**
    * minikube's nodes have a zone and a region, and no kubeconfig. `start --nodes` grows an existing cluster, `stop` and
    * `delete` keep the context, and nothing removes a node. `docker login`, `htpasswd` and a tunnel to a ClusterIP
    * Service fail, because they would now read a replay's later lines as their input.
    */
-  readonly misreadsMinikube?: boolean;
+  misreadsMinikube: 7,
   /**
-   * Responses, logs and events have no notes on placeholders and ignored settings, so saved and graded copies stay the
-   * same. A server's program starts the server, whatever its arguments ask for, and fewer settings apply.
+   * Responses and logs have no notes on placeholders and ignored settings, so saved and graded copies stay the same. A
+   * server's program starts the server, whatever its arguments ask for, and fewer settings apply.
    */
-  readonly omitsServerNotes?: boolean;
-  /** An exec lifecycle hook fails after 2 minutes, and keeps running after its container has exited. */
-  readonly timesOutHooks?: boolean;
+  omitsServerNotes: 7,
+  /** Archives are read despite damage, and `base64` and the digests take all binary data for text. */
+  skipsInputChecks: 7,
+
   /**
    * A database stops at any error in an init script, and ignores variables such as `POSTGRES_PASSWORD_FILE`. PostgreSQL
    * runs a file as one transaction, `psql` ignores a script's transactions, and Redis keeps single quotes in a value.
    */
-  readonly misreadsInitScripts?: boolean;
+  misreadsInitScripts: 8,
   /** `docker login` takes `-p -` as the password, and prompts for an empty `-u` or `-p`. Each changes what it reads. */
-  readonly misreadsLoginFlags?: boolean;
-  /** `base64` and `sha256sum` take bytes without a control character for Latin-1 text, which changes random passwords. */
-  readonly encodesBytesAsText?: boolean;
-  /** CoreDNS uses its usual configuration, whatever its Corefile says. */
-  readonly ignoresCorefile?: boolean;
-  /** On the user's machine, `etcdutl snapshot restore` restores the cluster even with `--data-dir`. */
-  readonly ignoresEtcdDataDirectory?: boolean;
+  misreadsLoginFlags: 8,
+
+  /** `base64` and the digests take most bytes that aren't UTF-8 for Latin-1 text, so derived passwords stay the same. */
+  encodesBytesAsText: 9,
+} as const;
+
+/** A session's revision, and the earlier behaviors that it has. An empty object stands for the current rules. */
+export type Leniency = { readonly [Name in keyof typeof removedInRevision]?: boolean } & { readonly revision?: number };
+
+/** Up to revision 8, a storm had the earlier CPU accounting. It keeps that, and so its score. */
+export function leniencyOf(revision: number, isStorm = false): Leniency {
+  const rows = Object.entries(removedInRevision).map(([name, removedIn]) => [name, revision < removedIn]);
+  return {
+    ...Object.fromEntries(rows),
+    revision,
+    ...(isStorm && revision <= 8 && { ignoresCgroups: true }),
+  } as Leniency;
 }
+
+/**
+ * Whether a session refuses a wrong or unsupported input that has been refused since revision `since`. An earlier
+ * session carries on without a word, so that its saved output stays the same.
+ */
+export const refuses = (leniency: Leniency | undefined, since: number): boolean =>
+  (leniency?.revision ?? since) >= since;

@@ -1,5 +1,5 @@
 import type { ProgramAccount, ProgramWait } from './program-account.ts';
-import type { ProgramLeniency } from './leniency.ts';
+import type { Leniency } from './leniency.ts';
 import type { ProgramFiles } from './program-files.ts';
 import type { NfsReply } from './nfs.ts';
 import type { Binding } from './bindings.ts';
@@ -25,7 +25,7 @@ export interface ProgramSpec {
   readonly workingDir?: string;
   /** True if it's expected to exit: in an init container, a Job, or a pod that runs once and shows no sign of serving. */
   readonly isTask?: boolean;
-  readonly leniency?: ProgramLeniency;
+  readonly leniency?: Leniency;
 }
 
 export type { ProgramWait };

@@ -1,3 +1,4 @@
+import type { Leniency } from '../contracts/leniency.ts';
 import type { LazyModule } from '../loading/lazy-module.ts';
 import { type Release, releaseOf } from '../versions/index.ts';
 import type { Actor } from './actor.ts';
@@ -18,6 +19,7 @@ export interface EngineOptions {
   readonly naming?: NamingWay;
   readonly network?: NetworkOptions;
   readonly release?: Release;
+  readonly leniency?: Leniency;
   /** Changes the release that a process runs. */
   readonly adaptRelease?: (release: Release) => Release;
   /** How many spans the trace keeps. Defaults to 262,144. */
@@ -56,6 +58,8 @@ export class Engine {
   /** The Kubernetes release that the cluster starts with. A process asks its own, `actor.release`. */
   readonly release: Release;
   readonly adaptRelease: (release: Release) => Release;
+  /** The earlier behaviors that the session replays with. */
+  readonly leniency: Leniency;
   /** Called when an actor's visible state may have changed. Observers must not touch the simulation. */
   onTouch: ((actor: Actor) => void) | undefined;
   /** Called when a request or its response was sent, with its body. Observers must not change it. */
@@ -75,6 +79,7 @@ export class Engine {
     this.seed = options.seed;
     this.release = options.release ?? releaseOf();
     this.adaptRelease = options.adaptRelease ?? ((release) => release);
+    this.leniency = options.leniency ?? {};
     this.freeze = options.freeze ?? false;
     this.random = new RandomSource(options.seed);
     this.naming = new Naming(options.naming ?? 'asked', this.random, this);

@@ -1,12 +1,6 @@
+import { refuses } from '../contracts/leniency.ts';
 import type { ProgramDescription, ProgramIo, ProgramMain, ProgramSpec, RunProgram } from '../contracts/programs.ts';
 import { runProgram } from './run.ts';
-
-interface LenientOptions {
-  /** Databases start without a password. */
-  readonly allowsEmptyPasswords: boolean;
-  /** If a server's program exits on its own, a placeholder server takes its place. */
-  readonly keepsServersRunning: boolean;
-}
 
 const database = /(^|\/)(postgres|mysql|mariadb)(:|@|$)/;
 /** Environment variables that let a database start without a password. */
@@ -41,12 +35,10 @@ function withPlaceholder(description: ProgramDescription): ProgramDescription {
   return main && !daemon ? { ...description, startError: undefined, main: (io) => keepRunning(main, io) } : description;
 }
 
-/** Returns `runProgram`, with the failures that the options turn off. */
-export const lenientPrograms =
-  ({ allowsEmptyPasswords, keepsServersRunning }: LenientOptions): RunProgram =>
-  (spec) => {
-    const strict = runProgram(spec);
-    const program = keepsServersRunning && isServer(spec) ? withPlaceholder(strict) : strict;
-    if (!allowsEmptyPasswords || !database.test(spec.image)) return program;
-    return { ...program, env: [...(program.env ?? []), ...open] };
-  };
+/** `runProgram`, but in the first revision a server keeps running, and a database starts without a password. */
+export const runLeniently: RunProgram = (spec) => {
+  const strict = runProgram(spec);
+  const program = spec.leniency?.keepsServersRunning && isServer(spec) ? withPlaceholder(strict) : strict;
+  if (refuses(spec.leniency, 2) || !database.test(spec.image)) return program;
+  return { ...program, env: [...(program.env ?? []), ...open] };
+};

@@ -8,7 +8,6 @@ export function* withOwnResources<T>(
   io: ProgramIo,
   run: (io: ProgramIo) => Generator<ProgramWait, T, unknown>,
 ): Generator<ProgramWait, T, unknown> {
-  if (io.spec.leniency?.keepsProgramResources) return yield* run(io);
   const releases = new Set<() => void>();
   try {
     return yield* run(tracked(io, releases));

@@ -6,27 +6,28 @@ import { computePar, type Par } from './par.ts';
 import { formatCoins } from './use-storm.ts';
 import './storm.css';
 
-/** By day, so that trying again doesn't repeat the two runs. */
+/** By day and revision, so that trying again doesn't repeat the two runs. */
 const cache = new Map<string, Par>();
 
 /** Computes the day's par while mounted. */
 function usePar(day: string) {
-  const [par, setPar] = useState(() => cache.get(day));
+  const { revision } = store().session.file;
+  const [par, setPar] = useState(() => cache.get(`${day} ${revision}`));
   const [fraction, setFraction] = useState(0);
   const [hasFailed, setFailed] = useState(false);
   useEffect(() => {
     if (par || hasFailed) return undefined;
     const controller = new AbortController();
     const { signal } = controller;
-    computePar(day, { connect: store().options.connect, onProgress: setFraction, signal }).then(
+    computePar(day, revision, { connect: store().options.connect, onProgress: setFraction, signal }).then(
       (computed) => {
-        cache.set(day, computed);
+        cache.set(`${day} ${revision}`, computed);
         setPar(computed);
       },
       () => void (signal.aborted || setFailed(true)),
     );
     return () => controller.abort();
-  }, [day, par, hasFailed]);
+  }, [day, revision, par, hasFailed]);
   return { par, fraction, hasFailed, retry: () => setFailed(false) };
 }
 

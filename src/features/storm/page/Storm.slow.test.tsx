@@ -7,7 +7,7 @@ import { timerHost } from '../../../../tests/harness/timer-host.ts';
 import { lessonFor, worstMinuteOf } from '../logic/debrief.ts';
 import { solution, stormOf } from '../logic/draw.ts';
 import { scoreOf } from '../logic/score.ts';
-import { inspectionOf, type LoggedCommand, type SessionFile } from '../../../protocol/index.ts';
+import { CURRENT_REVISION, inspectionOf, type LoggedCommand, type SessionFile } from '../../../protocol/index.ts';
 import type { Connect } from '../../../app/state/session/index.ts';
 import { computePar } from './par.ts';
 import { ParTable } from './ParTable.tsx';
@@ -76,7 +76,9 @@ describe('par', () => {
       fractions.push(fraction);
       if (fraction > 0.6) controller.abort();
     };
-    await expect(computePar(DAY, { connect, onProgress, signal: controller.signal })).rejects.toThrow('canceled');
+    await expect(computePar(DAY, CURRENT_REVISION, { connect, onProgress, signal: controller.signal })).rejects.toThrow(
+      'canceled',
+    );
     expect(fractions).toEqual(fractions.toSorted((a, b) => a - b));
     expect(fractions.some((fraction) => fraction > 0 && fraction < 0.5)).toBe(true);
     expect(closed).toHaveBeenCalledTimes(2);

@@ -18,10 +18,10 @@ interface RunOptions {
   readonly signal: AbortSignal;
 }
 
-/** Runs the day's storm twice, each time on a new host. Rejects if a host fails or `signal` is aborted. */
-export async function computePar(day: string, { onProgress, ...options }: RunOptions): Promise<Par> {
+/** Runs the day's storm twice under a revision's rules, on new hosts. Rejects if a host fails or `signal` is aborted. */
+export async function computePar(day: string, revision: number, { onProgress, ...options }: RunOptions): Promise<Par> {
   const run = (session: SessionFile, done: number): Promise<number> =>
-    runStorm(session, { ...options, onProgress: (fraction) => onProgress((done + fraction) / 2) });
+    runStorm({ ...session, revision }, { ...options, onProgress: (fraction) => onProgress((done + fraction) / 2) });
   return { unprepared: await run(stormOf(day), 0), good: await run(stormOf(day, solution), 1) };
 }
 

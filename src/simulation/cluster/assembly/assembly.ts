@@ -20,7 +20,7 @@ import { loadBalancerProgram } from '../../outside/load-balancer/program.ts';
 import { imageRegistryProgram } from '../../outside/registry/program.ts';
 import { storageProgram } from '../../outside/storage/program.ts';
 import { trafficProgram, type Visits } from '../../outside/traffic/program.ts';
-import { lenientPrograms } from '../../userland/lenient-programs.ts';
+import { runLeniently } from '../../userland/lenient-programs.ts';
 import { KubeadmComponents } from '../configuration/kubeadm-components.ts';
 import { usersProgram } from '../kubectl/add-ons.ts';
 import { inspectStandIns, type StandIns } from '../policies/stand-ins.ts';
@@ -35,7 +35,6 @@ import {
   etcdOptions,
 } from './control-plane.ts';
 import { clusterCidrOf, type Connect, nodePrograms, type NodeDependencies, usesRoutes } from './node-programs.ts';
-import type { Leniency } from './revisions.ts';
 import { stackedEtcd } from './stacked-etcd.ts';
 import { regionLabel, zoneLabel, zonesOf } from './zone-labels.ts';
 
@@ -71,7 +70,6 @@ export interface Assembly {
   readonly ownImages: Set<string>;
   readonly standIns: StandIns;
   readonly students: Students;
-  readonly leniency: Leniency;
   /** Set only with bare machines. */
   readonly kubeadmComponents: KubeadmComponents | undefined;
   /** Set only with bare machines. */
@@ -102,24 +100,19 @@ const noExtensions = (): Pick<NodeDependencies, 'aggregated' | 'apiServices'> =>
 });
 
 /** Builds the machines and actors without starting them. */
-export function assemble(
-  engine: Engine,
-  topology: Topology,
-  leniency: Leniency,
-  clusterCidr = clusterCidrOf(topology),
-): Assembly {
+export function assemble(engine: Engine, topology: Topology, clusterCidr = clusterCidrOf(topology)): Assembly {
   const hosts = new Map<string, Host>();
   const actors = new Map<string, Actor>();
   const provider = providerOf(engine, topology, clusterCidr);
   const visits = trafficOf(provider);
-  const containers = containersOf(engine, topology, leniency);
+  const containers = containersOf(engine, topology);
   const add = addingTo(engine, hosts, actors, visits, containers.kubeadmComponents);
   const balancer = usesKubeadm(topology) || (topology.controlPlane.replicas ?? 1) > 1 ? new LoadBalancer() : undefined;
   const apiEndpoints = containers.kubeadmComponents && new ApiEndpoints(hosts, containers.kubeadmComponents, balancer!);
   const connect: Connect = (client) => (apiEndpoints ?? balancer)?.connect(client) ?? (() => apiservers[0]);
   // The controller manager doesn't allocate pod CIDRs to hollow nodes, so their runtimes get them from here.
   const networks = topology.hollow ? new CidrSet(clusterCidr, NODE_MASK_SIZE) : undefined;
-  const images = { ownImages: new Set<string>(), standIns: containers.standIns, leniency };
+  const images = { ownImages: new Set<string>(), standIns: containers.standIns };
   const { registry, storage, cloud } = addOutside(add, topology, connect, balancer, images, provider);
   const kubelet = (node: string) => hosts.get(node)?.actors.find(({ component }) => component === 'kubelet');
   const podCidr = () => networks?.allocate();
@@ -234,13 +227,10 @@ const trafficOf = (provider: Provider | undefined): Visits => ({
 function containersOf(
   engine: Engine,
   topology: Topology,
-  leniency: Leniency,
-): Pick<NodeDependencies, 'programs' | 'leniency' | 'kubeadmComponents' | 'standIns' | 'students'> {
-  const programs = lenientPrograms(leniency);
+): Pick<NodeDependencies, 'programs' | 'kubeadmComponents' | 'standIns' | 'students'> {
   const kubeadmComponents = usesKubeadm(topology) ? new KubeadmComponents() : undefined;
   return {
-    programs: kubeadmComponents ? withKubernetes(programs, kubeadmComponents, leniency) : programs,
-    leniency,
+    programs: kubeadmComponents ? withKubernetes(runLeniently, kubeadmComponents) : runLeniently,
     kubeadmComponents,
     standIns: {},
     students: new Students(engine),
@@ -267,18 +257,16 @@ function addOutside(
   topology: Topology,
   connect: Connect,
   balancer: LoadBalancer | undefined,
-  { ownImages, standIns, leniency }: Pick<Assembly, 'ownImages' | 'standIns' | 'leniency'>,
+  { ownImages, standIns }: Pick<Assembly, 'ownImages' | 'standIns'>,
   provider: Provider | undefined,
 ) {
-  const { createsEmptyDisks, servesUnlistedImages } = leniency;
   const storage = (): Program =>
-    storageProgram({ server: connect(() => find('storage')!), createsEmptyDisks, isMinikube: topology.minikube });
+    storageProgram({ server: connect(() => find('storage')!), isMinikube: topology.minikube });
   const [registry, ...others] = add('outside', 'outside', 'outside', [
     [
       'registry',
       imageRegistryProgram({
         isOwn: (repository) => ownImages.has(repository),
-        servesUnlistedImages,
         inspectMore: () => inspectStandIns(standIns),
       }),
     ],

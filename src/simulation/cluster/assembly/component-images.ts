@@ -1,7 +1,6 @@
 import type { RunProgram } from '../../contracts/programs.ts';
 import { notFound } from '../../contracts/exec-error.ts';
 import type { KubeadmComponents } from '../configuration/kubeadm-components.ts';
-import type { Leniency } from './revisions.ts';
 
 const IMAGE = /^registry\.k8s\.io\/(etcd|kube-apiserver|kube-controller-manager|kube-scheduler|kube-proxy):/;
 const MEBIBYTE = 1_048_576;
@@ -24,7 +23,7 @@ const ports: Readonly<Record<string, readonly number[]>> = {
 
 /** Extends `run` with the images of Kubernetes' components, whose containers wrap the simulated components. */
 export const withKubernetes =
-  (run: RunProgram, kubeadmComponents: KubeadmComponents, leniency: Leniency): RunProgram =>
+  (run: RunProgram, kubeadmComponents: KubeadmComponents): RunProgram =>
   (spec) => {
     const name = IMAGE.exec(spec.image)?.[1];
     if (name === undefined) return run(spec);
@@ -33,7 +32,7 @@ export const withKubernetes =
     if (name === 'etcd' && /^(.*\/)?((ba)?sh|etcd[cu]tl)$/.test(word)) return run(spec);
     const [memory, cpu] = needs[name];
     const { exec } = run(spec);
-    const canStart = word.replace('/usr/local/bin/', '') === name || leniency.ignoresComponentConfiguration;
+    const canStart = word.replace('/usr/local/bin/', '') === name || spec.leniency?.ignoresComponentConfiguration;
     return {
       exec: (command, io) => kubeadmComponents.exec?.(name, command, io) ?? exec(command, io),
       ports: ports[name] ?? [],

@@ -122,13 +122,10 @@ export function controlPlanePrograms(
     kubelet,
     aggregated,
     hasBuiltInMetrics: aggregated !== dependencies.aggregated,
-    apiServices: dependencies.leniency.ignoresApiServices ? undefined : dependencies.apiServices,
-    ignoresWebhooks: dependencies.leniency.ignoresWebhooks,
+    apiServices: dependencies.registry.engine.leniency.ignoresApiExtensions ? undefined : dependencies.apiServices,
     authorizationModes: ['Node', 'RBAC'],
     // Students know the seed, so they can derive any token.
     tokenIsolationRole: STUDENT_ROLE,
-    refusesBindings: dependencies.leniency.refusesBindings,
-    ignoresEtcdHealth: dependencies.leniency.ignoresEtcdHealth,
   };
   return [
     ...(etcdMembers ? [] : [['etcd', etcdProgram(context.etcdOptions)] as const]),

@@ -24,11 +24,9 @@ import type { KubeadmComponents } from '../configuration/kubeadm-components.ts';
 import { kubeletService } from '../configuration/kubelet-service.ts';
 import { configurationModule } from '../configuration/lazy.ts';
 import { kubectlInContainer } from '../kubectl/kubectl-in-containers.ts';
-import { kubectlLeniency } from '../kubectl/kubectl-leniency.ts';
 import { wasRunning } from '../policies/imported-pods.ts';
 import type { StandIns } from '../policies/stand-ins.ts';
 import type { Students } from '../policies/students.ts';
-import type { Leniency } from './revisions.ts';
 import { kubeletSettings, proxySettings } from './settings.ts';
 import { hasNoZone, regionLabel, zoneLabel } from './zone-labels.ts';
 
@@ -74,7 +72,6 @@ export interface NodeDependencies {
   readonly programs: RunProgram;
   readonly standIns: StandIns;
   readonly students: Students;
-  readonly leniency: Leniency;
   /** Set only with bare machines. */
   readonly kubeadmComponents: KubeadmComponents | undefined;
   readonly kubelet: (node: string) => Actor | undefined;
@@ -101,7 +98,7 @@ export function nodePrograms(
   dependencies: NodeDependencies,
   own: () => readonly Actor[],
 ): (readonly [string, Program])[] {
-  const { storage, kubeadmComponents, leniency, standIns } = dependencies;
+  const { storage, kubeadmComponents, standIns } = dependencies;
   const find = (component: string) => (): Actor => own().find((actor) => actor.component === component)!;
   const server = connect(find('kubelet'));
   const { runtime = topology.runtime ?? 'containerd' } = node;
@@ -122,13 +119,13 @@ export function nodePrograms(
         imageOverride,
         programExtension: (role) => standIns.table?.find(role).extension,
         ...containerOptions(dependencies, connect, find(component)),
-        ...(kubeadmComponents ? bareRuntime(kubeadmComponents, leniency, own) : {}),
+        ...(kubeadmComponents ? bareRuntime(kubeadmComponents, own) : {}),
       }),
     ],
     ...(runtime === 'docker' ? [['cri-dockerd', criDockerdProgram({ engine: find(component) })] as const] : []),
     [
       'kubelet',
-      kubeletService(kubeadmComponents, leniency, {
+      kubeletService(kubeadmComponents, {
         server: kubeadmComponents?.unlessMisdirected(find('kubelet'), server) ?? server,
         runtime: find(runtime === 'docker' ? 'cri-dockerd' : component),
         containerRuntimeEndpoint: endpoint,
@@ -137,7 +134,7 @@ export function nodePrograms(
         capacity: capacityOf(node),
         zone: zoneLabel(topology, node.zone),
         region: regionLabel(topology),
-        hasNoZone: hasNoZone(topology, leniency),
+        hasNoZone: hasNoZone(topology, dependencies.registry.engine),
         externalCloud: topology.cloud,
         labels: node.labels,
         taints: node.taints,
@@ -145,7 +142,6 @@ export function nodePrograms(
         hollow: topology.hollow,
         imageOverride,
         isAlreadyRunning: wasRunning,
-        ...kubeletLeniency(leniency),
         findsNetwork: kubeadmComponents !== undefined,
       }),
     ],
@@ -157,39 +153,32 @@ export function nodePrograms(
           nodeName: node.name,
           zone: zoneLabel(topology, node.zone),
           clusterCidr: clusterCidrOf(topology),
-          ...proxySettings(topology, leniency.ignoresKubeProxyMode ? undefined : kubeadmComponents, self),
+          ...proxySettings(topology, kubeadmComponents, self),
         })(self),
     ],
   ];
 }
 
-const kubeletLeniency = (leniency: Leniency): Partial<Leniency> => {
-  const { countsFailedCreations, timesOutHooks, endsStandaloneServers, mountsNfsLocally } = leniency;
-  return { countsFailedCreations, timesOutHooks, endsStandaloneServers, mountsNfsLocally };
-};
-
 /** Where a runtime's containers get their images and addresses, and what they can run. */
 const containerOptions = (
-  { registry, programs, podCidr, kubelet, aggregated, students, leniency }: NodeDependencies,
+  { registry, programs, podCidr, kubelet, aggregated, students }: NodeDependencies,
   connect: Connect,
   runtime: () => Actor,
 ): Omit<ContainerdOptions, 'cni' | 'nodeName'> => ({
   registry: () => registry,
   podCidr: podCidr(),
   programs,
-  leniency,
+  leniency: registry.engine.leniency,
   loadProgram,
   requestDelayUs: students.requestDelayUs,
   daemonRefusal: students.daemonRefusal,
   kubectl: (actor, io, call) =>
-    kubectlInContainer(() => connect(() => actor), actor, io, call, {
-      student: students.ownerOf(io.spec.podNamespace),
-      ...kubectlLeniency(leniency),
-    }),
+    kubectlInContainer(() => connect(() => actor), actor, io, call, students.ownerOf(io.spec.podNamespace)),
   daemon: (name) =>
     name === 'metrics-server'
-      ? (_io, listen) => {
-          if (!leniency.ignoresApiServices) listen(() => ({ outcome: 'open', http: { status: 200, body: 'ok' } }));
+      ? ({ spec }, listen) => {
+          if (!spec.leniency?.ignoresApiExtensions)
+            listen(() => ({ outcome: 'open', http: { status: 200, body: 'ok' } }));
           return metricsServerInPod({ server: connect(runtime), kubelet }, aggregated);
         }
       : (name === 'coredns' ? coreDnsServer : daemonsModule.get().daemonOf(name))?.(connect(runtime)),
@@ -198,7 +187,6 @@ const containerOptions = (
 /** The additional options of a container runtime on a bare machine. */
 const bareRuntime = (
   kubeadmComponents: KubeadmComponents,
-  { ignoresComponentConfiguration }: Leniency,
   own: () => readonly Actor[],
 ): Pick<ContainerdOptions, 'loadProgram' | 'machineProcess' | 'hasNetwork'> => ({
   *loadProgram(spec) {
@@ -213,7 +201,7 @@ const bareRuntime = (
     actor.installedRelease = releaseInImage(name, io.spec.image.replace(/^.*:/, '')) ?? actor.engine.release;
     const { readConfiguration, readFlagsLeniently } = yield* configurationModule.load();
     const args = command.slice(command[0]?.startsWith('-') ? 0 : 1);
-    const flags = ignoresComponentConfiguration
+    const flags = actor.engine.leniency.ignoresComponentConfiguration
       ? readFlagsLeniently(actor, args, io)
       : yield* readConfiguration(actor, args, io, kubeadmComponents);
     if (typeof flags === 'number') return flags;

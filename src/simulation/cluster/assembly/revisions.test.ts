@@ -9,7 +9,7 @@ import {
   type Topology,
   workers,
 } from '../../../protocol/index.ts';
-import { type Leniency, leniencyOf, removedInRevision } from './revisions.ts';
+import { leniencyOf, removedInRevision } from '../../contracts/leniency.ts';
 
 /** `line` prints `works` under the earlier rules, and doesn't under the later ones. `setup` runs 90 s before it. */
 interface Example {
@@ -34,9 +34,12 @@ const postgres = 'name: c, image: "postgres:16", env: [{name: POSTGRES_PASSWORD,
 const mount = (path: string): string => `volumeMounts: [{name: d, mountPath: ${path}}]`;
 const DATA = mount('/var/lib/postgresql/data');
 
-/** They share a cluster and run in this order, so those that disturb it come last. */
-const examples: Readonly<Record<keyof Leniency, Example>> = {
-  allowsEmptyPasswords: {
+/**
+ * A key starts with a switch, or with the revision that a refusal began in. The examples share a cluster and run in this
+ * order, so those that disturb it come last.
+ */
+const examples: Readonly<Record<string, Example>> = {
+  '2: a database without a password': {
     setup: 'kubectl run open --image=postgres:16',
     ...succeeds('kubectl exec open -- psql -U postgres -c "select 1"'),
   },
@@ -49,10 +52,10 @@ const examples: Readonly<Record<keyof Leniency, Example>> = {
     ),
     ...succeeds('kubectl exec user -- touch /etc/mine'),
   },
-  ignoresFileModes: succeeds("kubectl exec user -- sh -c 'cd /tmp; echo true > a; chown 5 a && ./a'"),
-  ignoresCommandOptions: succeeds('ls -i --no-such-option && hostname other'),
+  ignoresPermissions: succeeds("kubectl exec user -- sh -c 'cd /tmp; echo true > a; chown 5 a && ./a'"),
+  '4: options of Linux commands': succeeds('ls -i --no-such-option && hostname other'),
   ignoresBuildErrors: succeeds("printf 'FROM alpine\\nRUN exit 1' > Dockerfile; docker build -t you/broken ."),
-  ignoresCapabilities: {
+  'ignoresPermissions: capabilities': {
     setup: pod('hardened', 'containers: [{name: c, image: nginx, securityContext: {capabilities: {drop: [ALL]}}}]'),
     ...isReady('hardened'),
   },
@@ -68,20 +71,20 @@ const examples: Readonly<Record<keyof Leniency, Example>> = {
     ),
     ...isReady('nfs'),
   },
-  acceptsUsedDataDirectory: {
+  '3: a used data directory': {
     setup: pod(
       'used',
       `initContainers: [{name: i, image: busybox, args: [touch, /d/a], ${mount('/d')}}], containers: [{${postgres}, ${DATA}}], volumes: [{name: d, emptyDir: {}}]`,
     ),
     ...succeeds('kubectl exec used -- psql -U postgres -c "select 1"'),
   },
-  skipsUnsupportedSql: {
+  '3: unsupported SQL': {
     setup: pod('db', `containers: [{${postgres}}]`),
     ...succeeds(
       'kubectl exec db -- psql -U postgres -c "create table t (a int); alter table t add constraint c unique (a); create extension x; create role r nologin; revoke all on t from r"',
     ),
   },
-  skipsUnsupportedScripts: {
+  '3: an unsupported script': {
     setup: 'kubectl run script --image=python:3 -- sleep 1d',
     ...succeeds('kubectl exec script -- python -c "import asyncio"'),
   },
@@ -91,37 +94,24 @@ const examples: Readonly<Record<keyof Leniency, Example>> = {
     line: `ssh control-plane 'seq 2 | while read n; do kubectl version >/dev/null; printf $n; done; echo .'`,
     works: '1.',
   },
-  refusesBindings: {
-    line: `printf 'apiVersion: v1\\nkind: Binding\\nmetadata: {name: a}\\ntarget: {name: b}' | kubectl create -f - 2>&1`,
-    works: 'MethodNotAllowed',
-  },
-  countsFailedCreations: {
-    setup: pod('late', 'containers: [{name: c, image: nginx, envFrom: [{secretRef: {name: late}}]}]'),
-    line: `kubectl create secret generic late; sleep 20; kubectl get pod late -o jsonpath='{..restartCount}' | grep -qx 0 || echo restarted`,
-    works: 'restarted',
-  },
   findsNoScripts: {
     line: `kubectl exec script -- sh -c 'echo : > /bin/mine; chmod +x /bin/mine; mine' 2>&1`,
     works: 'not found',
-  },
-  dropsUnfinishedLines: {
-    line: 'echo "[$(kubectl run a --image=busybox --rm -iq --restart=Never -- printf a)]"',
-    works: '[]',
   },
   ignoresInterrupts: {
     line: "kubectl exec -it user -- sh -c 'sleep 10; echo finished'",
     keys: '\x03',
     works: 'finished',
   },
-  ignoresShellOptions: succeeds("bash -ec 'ulimit -n 4096; umask 077; declare -i a=1; set -o posix; echo ${a@A}'"),
-  ignoresToolOptions: succeeds('tar --exclude=x -cf a.tar examples && ps --forest -o pid,wchan'),
-  ignoresKubectlSettings: succeeds('kubectl delete cm none -i --ignore-not-found --kubeconfig=none --server=https://a'),
+  '3: shell options': succeeds("bash -ec 'ulimit -n 4096; umask 077; declare -i a=1; set -o posix; echo ${a@A}'"),
+  '3: options of tar and ps': succeeds('tar --exclude=x -cf a.tar examples && ps --forest -o pid,wchan'),
+  '3: kubectl settings': succeeds('kubectl delete cm none -i --ignore-not-found --kubeconfig=none --server=https://a'),
   answersUrlsWithPlaceholder: succeeds('curl -s https://example.com/install.sh'),
-  ignoresCurlOptions: {
+  '4: curl options': {
     line: 'curl -s --no-such-option localhost:1; echo exit $?',
     works: 'exit 7',
   },
-  ignoresTlsSettings: {
+  '4: HTTPS on a plain port': {
     setup: pod('tls', 'containers: [{name: c, image: nginx, readinessProbe: {httpGet: {port: 80, scheme: HTTPS}}}]'),
     ...isReady('tls'),
   },
@@ -139,17 +129,17 @@ const examples: Readonly<Record<keyof Leniency, Example>> = {
   },
   lacksSystemDirectories: succeeds('mkdir /opt'),
   ignoresKubeadmSettings: { on: 'bare', ...succeeds('ssh node-1 kubeadm version --no-such-flag=1') },
-  keepsPackages: {
+  'ignoresKubeadmSettings: packages': {
     on: 'bare',
     ...succeeds(
       "ssh node-1 'sed -i s/1.32/1.33/ /etc/apt/sources.list.d/*; apt-mark hold kubectl; apt-get update; apt-get install -y kubectl'",
     ),
   },
-  acceptsEmptyClientCa: {
+  '4: an empty client CA': {
     line: `ssh node-2 ': > /etc/kubernetes/pki/ca.crt; systemctl restart kubelet; sleep 2; systemctl is-active kubelet | grep -x active; echo -----BEGIN CERTIFICATE----- > /etc/kubernetes/pki/ca.crt; systemctl restart kubelet'`,
     works: 'active',
   },
-  omitsRuntimeEndpoint: {
+  'ignoresRecoverySettings: endpoint': {
     line: 'ssh node-2 grep -q containerRuntimeEndpoint /var/lib/kubelet/config.yaml || echo absent',
     works: 'absent',
   },
@@ -163,9 +153,9 @@ const examples: Readonly<Record<keyof Leniency, Example>> = {
       create('Service', 'wide', 'type: LoadBalancer, ports: [{port: 80}], loadBalancerSourceRanges: [10.1.2.3/16]'),
     ),
   },
-  misreadsToolArguments: {
-    line: "printf old | sed '0,/old/s/old/new/'; seq 2 | head -n -1; echo a | sed 's/.*/x/g' | tr x y z",
-    works: 'old\nyy\n',
+  '6: arguments of text tools': {
+    line: 'echo x | tr x y z',
+    works: 'y\n',
   },
   dropsFlagValues: {
     line: 'for t in a b; do kubectl create secret generic typed --type=$t --dry-run=client -o yaml | kubectl apply --force -f - 2>&1; done',
@@ -176,12 +166,7 @@ const examples: Readonly<Record<keyof Leniency, Example>> = {
     line: 'kubectl create cm unselected --dry-run=client -o yaml | kubectl apply -l a=b -f -',
     works: 'created',
   },
-  leavesJobsRunning: { line: "timeout 1 sh -c '(sleep 2; echo late) & wait'; sleep 3", works: 'late' },
-  keepsProgramResources: {
-    line: "kubectl exec user -- sh -c 'timeout 1 nc -l -p 8080; netstat -ltn'",
-    works: ':8080',
-  },
-  leavesKubectlRunning: {
+  keepsDraining: {
     setup: 'kubectl run held --image=nginx; kubectl create pdb held --selector=run=held --min-available=1',
     line: 'timeout 3 kubectl drain node-1 node-2 --force --pod-selector=run=held; kubectl uncordon node-1 node-2; kubectl delete pdb held; sleep 15',
     works: 'pod/held evicted',
@@ -194,7 +179,7 @@ const examples: Readonly<Record<keyof Leniency, Example>> = {
     line: `ssh node-1 'echo "{" > /var/lib/kubelet/config.yaml; systemctl restart kubelet'; sleep 2; ssh node-1 systemctl is-active kubelet | grep -x active`,
     works: 'active',
   },
-  ignoresEtcdHealth: {
+  'ignoresRecoverySettings: etcd': {
     on: 'bare',
     line: 'ssh control-plane mv /etc/kubernetes/manifests/etcd.yaml /root/; sleep 20; kubectl get --raw /livez/etcd',
     works: 'ok',
@@ -204,18 +189,12 @@ const examples: Readonly<Record<keyof Leniency, Example>> = {
     line: 'kubectl logs slow',
     works: 'fully up',
   },
-  consumesKubectlInput: {
-    on: 'latest',
-    setup: 'kubectl run client --image=bitnami/kubectl --command -- sleep 9999',
-    line: `kubectl exec client -- sh -c 'seq 2 | while read n; do kubectl version --client >/dev/null; echo $n; done; echo end'`,
-    works: '1\nend',
-  },
-  ignoresWebhooks: {
+  ignoresApiExtensions: {
     on: 'latest',
     setup: `echo '{apiVersion: admissionregistration.k8s.io/v1, kind: ValidatingWebhookConfiguration, metadata: {name: a}, webhooks: [{name: a.example.com, admissionReviewVersions: [v1], sideEffects: None, clientConfig: {service: {name: a, namespace: a}}, rules: [{apiGroups: ["*"], apiVersions: [v1], operations: [CREATE], resources: [priorityclasses]}]}]}' | (echo ---; cat) | kubectl create -f -`,
     ...succeeds('kubectl create priorityclass high --value=1'),
   },
-  ignoresApiServices: {
+  'ignoresApiExtensions: APIServices': {
     on: 'latest',
     ...succeeds(
       'minikube addons enable metrics-server && kubectl -n kube-system create service clusterip metrics-server --tcp=443',
@@ -237,7 +216,7 @@ const examples: Readonly<Record<keyof Leniency, Example>> = {
     setup: 'kubectl run writer --image=busybox -- sleep 9999',
     ...succeeds(`kubectl exec writer -- sh -c 'echo hi > /dev/full'`),
   },
-  endsStandaloneServers: {
+  'guessesImageContents: servers': {
     on: 'latest',
     setup: 'kubectl run once --image=acme/once:1 --port=80 --restart=Never',
     line: 'kubectl get pod once',
@@ -249,46 +228,23 @@ const examples: Readonly<Record<keyof Leniency, Example>> = {
     line: 'kubectl exec namesake -- redis-cli ping',
     works: 'PONG',
   },
-  usesBusyboxNslookup: {
-    on: 'latest',
-    setup: 'kubectl run resolver --image=acme/resolver:1',
-    line: 'kubectl exec resolver -- nslookup 2>&1',
-    works: 'BusyBox',
-  },
-  ignoresHostPorts: {
-    on: 'latest',
-    setup: `kubectl run mapped --image=nginx --port=80 --dry-run=client -o json | jq '.spec.containers[0].ports[0].hostPort = 81' | kubectl create -f -`,
-    line: 'curl -s node-1:81; echo "exit $?"',
-    works: 'exit 7',
-  },
   lacksLabTools: {
     on: 'latest',
     line: 'sudo true || kind version || helm version || kustomize version || minikube version || cat /etc/passwd || echo none',
     works: 'none',
   },
-  misreadsTemplates: {
+  '6: a wrong Go template': {
     line: `kubectl get ns default -o go-template='{{if true}}{{$n := len .none}}{{end}}{{printf "n=%s" $n}}'`,
     works: 'n=0',
   },
+  '7: Helm flags': succeeds('helm list --all'),
   skipsInputChecks: succeeds('echo text | gzip | sed s/text/next/ | gunzip'),
   misreadsMinikube: { on: 'minikube', line: 'kubectl get nodes --show-labels', works: 'topology.kubernetes.io/zone' },
-  hidesPlaceholders: {
-    setup: 'kubectl run own --image=ghcr.io/acme/own:1',
-    line: 'echo "[$(kubectl logs own)]"',
-    works: '[]',
-  },
   omitsServerNotes: {
+    on: 'latest',
+    setup: 'kubectl run own --image=ghcr.io/acme/own:1',
     line: 'echo "[$(kubectl exec own -- wget -qO- localhost 2>&1)]"',
     works: '[own 1 on own]',
-  },
-  timesOutHooks: {
-    on: 'latest',
-    setup: pod(
-      'hooked',
-      'restartPolicy: Never, containers: [{name: c, image: busybox, args: [sleep, "5"], lifecycle: {postStart: {exec: {command: [sleep, "10"]}}}}]',
-    ),
-    line: 'echo "[$(kubectl get events -o name --field-selector reason=FailedPostStartHook)]"',
-    works: '[]',
   },
   misreadsInitScripts: {
     on: 'latest',
@@ -332,11 +288,12 @@ function outputsUnder(revision: number, on: keyof typeof topologies = 'shared'):
 }
 
 test('every revision switch has an example', () => {
-  expect(Object.keys(examples).toSorted()).toEqual(Object.keys(removedInRevision).toSorted());
+  expect(Object.keys(removedInRevision).filter((name) => !(name in examples))).toEqual([]);
 });
 
 describe.each(Object.entries(examples))('%s', (name, { works, on }) => {
-  const removedIn = removedInRevision[name as keyof Leniency];
+  const [start] = name.split(':');
+  const removedIn = Number(start) || removedInRevision[start as keyof typeof removedInRevision];
   test(`applies before revision ${removedIn}`, () =>
     expect(outputsUnder(removedIn - 1, on).get(name)).toContain(works));
   test('is gone from then on', () => expect(outputsUnder(removedIn, on).get(name)).not.toContain(works));
@@ -344,6 +301,7 @@ describe.each(Object.entries(examples))('%s', (name, { works, on }) => {
 
 test('new sessions get none of the earlier behaviors', () => {
   expect(Object.values(leniencyOf(CURRENT_REVISION))).not.toContain(true);
+  expect(Object.values(leniencyOf(CURRENT_REVISION, true))).not.toContain(true);
 });
 
 test("an unknown flag stops a control plane component, unless the session's rules ignore it", () => {

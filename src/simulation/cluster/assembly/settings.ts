@@ -62,7 +62,8 @@ const proxySyncPeriodUs = ({ proxyMode = 'iptables', timings = {} }: Topology): 
   us(timings[`${proxyMode === 'userspace' ? 'iptables' : proxyMode}MinSyncPeriodMs`]);
 
 /** kube-proxy's mode. If it runs in a pod, its own configuration comes before the topology. */
-export function proxySettings(topology: Topology, components: KubeadmComponents | undefined, proxy: Actor) {
+export function proxySettings(topology: Topology, kubeadm: KubeadmComponents | undefined, proxy: Actor) {
+  const components = proxy.engine.leniency.ignoresKubeProxyMode ? undefined : kubeadm;
   const mode = (components?.flag(proxy, 'proxy-mode') || topology.proxyMode) as Topology['proxyMode'];
   const scheduler = (components?.flag(proxy, 'ipvs-scheduler') || topology.ipvsScheduler) as Topology['ipvsScheduler'];
   const timings = timingsOf(topology, components, proxy);

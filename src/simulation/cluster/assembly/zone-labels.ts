@@ -1,5 +1,6 @@
 import type { Topology } from '../../../protocol/scenarios/topology.ts';
 import { isValidLabelValue } from '../../apimachinery/validation.ts';
+import type { Engine } from '../../engine/index.ts';
 
 const LONGEST = 56;
 
@@ -59,5 +60,5 @@ function romanized(rune: string): string | undefined {
 }
 
 /** minikube's nodes have no zone or region, unless a scenario puts them in several zones. */
-export const hasNoZone = ({ minikube, nodes }: Topology, leniency: { readonly misreadsMinikube: boolean }): boolean =>
+export const hasNoZone = ({ minikube, nodes }: Topology, { leniency }: Engine): boolean =>
   minikube === true && !leniency.misreadsMinikube && nodes.every(({ zone }) => zone === nodes[0].zone);

@@ -44,10 +44,7 @@ function* run(io: ProgramIo, startupUs: number, port: number | undefined): Progr
 
 function* refuseCommand(_command: readonly string[], io: ProgramIo): ProgramMain {
   io.print(`This container is a Kubeglass stand-in for ${io.spec.image}, not the real program. It can't run commands.`);
-  const { objectName, podNamespace, leniency } = io.spec;
-  if (!leniency?.hidesPlaceholders)
-    io.print(
-      `For a shell in its pod, run: kubectl debug -it ${objectName} -n ${podNamespace} --image=nicolaka/netshoot`,
-    );
+  const { objectName, podNamespace } = io.spec;
+  io.print(`For a shell in its pod, run: kubectl debug -it ${objectName} -n ${podNamespace} --image=nicolaka/netshoot`);
   return 1;
 }

@@ -2,7 +2,7 @@ import type { Behavior } from '../../../protocol/behaviors/behavior.ts';
 import { STAND_IN_DIGEST } from '../../../protocol/behaviors/stand-in.ts';
 import { normalize, repositoryOf } from '../../components/containerd/image-name.ts';
 import type { ContainerRole, ImageOverride, ProgramExtension } from '../../contracts/image-overrides.ts';
-import type { ProgramLeniency } from '../../contracts/leniency.ts';
+import type { Leniency } from '../../contracts/leniency.ts';
 import { imageOf } from '../../userland/images/find.ts';
 import { extensionOf } from './extension.ts';
 import { standInProgram } from './stand-in-program.ts';
@@ -26,11 +26,11 @@ export class StandInTable {
   /** The start-up time of each image that a `stand-in` command replaces, by its full name. */
   readonly startupSeconds: ReadonlyMap<string, number>;
   private readonly behaviors: ReadonlyMap<string, Behavior>;
-  private readonly leniency: ProgramLeniency;
+  private readonly leniency: Leniency;
   private readonly cache = new Map<string, Treatment>();
 
   constructor(
-    leniency: ProgramLeniency,
+    leniency: Leniency,
     startupSeconds: StandInTable['startupSeconds'] = new Map(),
     behaviors: StandInTable['behaviors'] = new Map(),
   ) {

@@ -103,7 +103,7 @@ type Visible =
   | Extract<SimulationCommand, { type: 'import' | 'behavior' }>;
 
 function spawnKubectl(cluster: CommandTarget, command: KubectlLike, onResult: ResultListener): void {
-  const { kubectl, connect, leniency } = cluster.assembly;
+  const { kubectl, connect } = cluster.assembly;
   kubectl.start();
   const { argv, stdin } = argumentsOf(command);
   const client = new Client(kubectl, connect(), {
@@ -112,25 +112,7 @@ function spawnKubectl(cluster: CommandTarget, command: KubectlLike, onResult: Re
     qps: 50,
     burst: 300,
   });
-  const {
-    ignoresKubectlSettings: ignoresSettings,
-    ignoresApiServices,
-    ignoresCertificateExpiry,
-    ignoresManifestSelector,
-    dropsFlagValues,
-    misreadsTemplates,
-  } = leniency;
-  const context = {
-    client,
-    student: command.as,
-    ignoresSettings,
-    ignoresApiServices,
-    ignoresCertificateExpiry,
-    ignoresManifestSelector,
-    dropsFlagValues,
-    misreadsTemplates,
-  };
-  kubectl.spawn(run(context, argv, stdin, onResult));
+  kubectl.spawn(run({ client, student: command.as }, argv, stdin, onResult));
 }
 
 function spawnImport({ assembly }: CommandTarget, manifest: string, onResult: ResultListener): void {

@@ -12,7 +12,7 @@ const secondsOf = ({ off, startupSeconds = DEFAULT_STARTUP_SECONDS }: StandInCom
 
 /** Sets stand-ins or behaviors, and tells each running kubelet and runtime which containers now run differently. */
 export function setStandIns({ assembly, engine }: AssembledCluster, command: Command): void {
-  const before = assembly.standIns.table ?? new StandInTable(assembly.leniency);
+  const before = assembly.standIns.table ?? new StandInTable(engine.leniency);
   const after =
     command.type === 'behavior'
       ? before.withBehaviors(command.behaviors, command.off === true)

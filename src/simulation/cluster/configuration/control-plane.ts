@@ -67,7 +67,7 @@ export function* readConfiguration(
     if (!isSimulated(actor, flag, value, io)) io.print(reportIgnored(actor, `--${flag}=${value}`));
   if (component !== 'kube-apiserver') return flags;
   kubeadmComponents.certificateChecks.set(actor, certificateCheck(actor, kubeadmComponents));
-  const connect = () => etcdError(machine, flags, read, kubeadmComponents, io.spec.leniency?.ignoresEtcdHealth);
+  const connect = () => etcdError(machine, flags, read, kubeadmComponents, io.spec.leniency?.ignoresRecoverySettings);
   if (connect() !== undefined && etcdError(machine, flags, read, kubeadmComponents, true) === undefined)
     yield ETCD_START_US;
   for (const pauseUs of ETCD_RETRIES_US) {

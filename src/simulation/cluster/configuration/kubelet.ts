@@ -2,6 +2,7 @@ import { quote } from '../../apimachinery/go-format.ts';
 import { getCertificate } from '../../components/kubelet/certificate/bootstrap.ts';
 import { CONTAINERD_SOCKET, type KubeletOptions } from '../../components/kubelet/options.ts';
 import { kubeletProgram } from '../../components/kubelet/program.ts';
+import { refuses } from '../../contracts/leniency.ts';
 import type { Actor, Process } from '../../engine/index.ts';
 import { machineFiles, writeLog } from '../../linux/index.ts';
 import { type Flags, parseFlags } from './flags.ts';
@@ -18,12 +19,6 @@ import { reportIgnored } from './setting-notes.ts';
 const FAILURE_US = 400_000;
 const RETRY_US = 7_000_000;
 
-/** The earlier behaviors of the kubelet's start. The table of revisions describes them. */
-export interface KubeletLeniency {
-  readonly acceptsEmptyClientCa?: boolean;
-  readonly ignoresRecoverySettings?: boolean;
-}
-
 /**
  * Starts the kubelet as its systemd unit does. If its flags, its configuration file or its kubeconfig are wrong, it
  * logs the reason and exits, and systemd starts it again. Source: kubernetes v1.32 cmd/kubelet/app/server.go.
@@ -33,13 +28,12 @@ export function* runKubelet(
   self: Actor,
   options: KubeletOptions,
   kubeadmComponents?: KubeadmComponents,
-  leniency: KubeletLeniency = {},
 ): Process<void> {
   installUnit(self.machine);
   const [binary = KUBELET_BINARY, ...args] = kubeletCommand(self.machine);
   if (![KUBELET_BINARY, '/bin/kubelet', 'kubelet'].includes(binary))
     return yield* exit(self, `kubelet.service: Failed at step EXEC spawning ${binary}: No such file or directory`);
-  const found = configure(self, args, options, leniency);
+  const found = configure(self, args, options);
   if (found instanceof StartError) return yield* exit(self, commandFailed(self.engine.nowUs, found.message));
   if (!kubeadmComponents && found.server !== PRESET_SERVER)
     writeLog(self, reportIgnored(self, `server: ${found.server} in a cluster that kubeadm didn't create`));
@@ -75,7 +69,6 @@ function configure(
   self: Actor,
   args: readonly string[],
   options: KubeletOptions,
-  { acceptsEmptyClientCa = false, ignoresRecoverySettings }: KubeletLeniency,
 ): { readonly settings: KubeletFile; readonly recovery: RecoverySettings; readonly server: string } | StartError {
   const read: ReadFile = (path) => machineFiles(self.machine).get(path.slice(1));
   try {
@@ -84,11 +77,11 @@ function configure(
       throw new StartError('failed to parse kubelet flag: unknown flag: --pod-infra-container-image');
     const path = flags.get('config');
     const settings = mergeSettings(path ? loadKubeletFile(path, read) : {}, flags);
-    const recovery = ignoresRecoverySettings
+    const recovery = self.engine.leniency.ignoresRecoverySettings
       ? NO_RECOVERY_SETTINGS
       : readRecoverySettings(settings, flags, self.release);
     logIgnored(self, flags, settings, recovery);
-    checkClientCa(settings, read, acceptsEmptyClientCa);
+    checkClientCa(settings, read, !refuses(self.engine.leniency, 4));
     const server = prefixed('failed to run Kubelet', () => readKubeconfig(flags, read));
     checkRuntime(settings, options.containerRuntimeEndpoint ?? CONTAINERD_SOCKET);
     return { settings, recovery, server };

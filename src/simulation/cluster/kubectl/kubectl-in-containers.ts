@@ -3,7 +3,6 @@ import type { Actor, Process } from '../../engine/index.ts';
 import { accountOf, ANONYMOUS, boundPodOf } from '../../userland/daemons/account.ts';
 import { ClosableClient } from './closable-client.ts';
 import { kubectlIo } from './kubectl-io.ts';
-import type { KubectlLeniency } from './kubectl-leniency.ts';
 import { runKubectl } from './run-kubectl.ts';
 
 const ACCOUNT = '/var/run/secrets/kubernetes.io/serviceaccount';
@@ -18,7 +17,7 @@ export function* kubectlInContainer(
   actor: Actor,
   io: ProgramIo,
   call: KubectlCall,
-  { student, ...rules }: { readonly student: string | undefined } & KubectlLeniency,
+  student: string | undefined,
 ): Process<number> {
   const { files } = io;
   const kubeconfig = call.variables.get('KUBECONFIG') ?? `${call.variables.get('HOME') ?? '/root'}/.kube/config`;
@@ -39,7 +38,6 @@ export function* kubectlInContainer(
   const context = {
     client,
     student,
-    ...rules,
     ...(isConfigured ? { kubeconfig } : { namespace: files.read(`${ACCOUNT}/namespace`) ?? 'default' }),
     ...kubectlIo(call, files),
   };

@@ -1,7 +1,7 @@
 import { enforcesPolicies, type Topology } from '../../../protocol/scenarios/topology.ts';
 import { metricsApiManifest, metricsServerManifest } from '../../components/metrics-server/deployment.ts';
 import type { Download } from '../../contracts/downloads.ts';
-import type { Process } from '../../engine/index.ts';
+import type { Engine, Process } from '../../engine/index.ts';
 import { calicoManifest, namespaceManifest } from '../../userland/flannel/calico.ts';
 import { flannelManifest } from '../../userland/flannel/manifest.ts';
 import { ingressManifest } from '../../userland/ingress-nginx/manifest.ts';
@@ -20,11 +20,7 @@ This is a placeholder for the signing key of pkgs.k8s.io.
 `;
 
 /** The files that installation guides link to. `name` appears in a note to the user. */
-const published: readonly (readonly [
-  address: string,
-  text: (ignoresApiServices?: boolean) => string,
-  name?: string,
-])[] = [
+const published: readonly (readonly [address: string, text: (engine: Engine) => string, name?: string])[] = [
   [String.raw`github\.com/kubernetes-sigs/gateway-api/${RELEASE}/standard-install\.yaml`, gatewayDefinitions],
   [
     String.raw`${RAW}/nginx(inc)?/nginx-gateway-fabric/${REF}/deploy/(default|nodeport)/deploy\.yaml`,
@@ -41,7 +37,7 @@ const published: readonly (readonly [
   ],
   [
     String.raw`github\.com/kubernetes-sigs/metrics-server/${RELEASE}/components\.yaml`,
-    (ignoresApiServices) => metricsServerManifest + (ignoresApiServices ? '' : `---\n${metricsApiManifest}`),
+    ({ leniency }) => metricsServerManifest + (leniency.ignoresApiExtensions ? '' : `---\n${metricsApiManifest}`),
     'metrics-server',
   ],
   [String.raw`${CALICO}/(calico(-vxlan|-typha)?|canal)\.yaml`, () => calicoManifest('kube-system'), 'Calico'],
@@ -67,20 +63,16 @@ function noteOn(name: string, topology: Topology | undefined): string {
 }
 
 /** The built-in file for a URL, or undefined if there is none. */
-export function publishedManifest(
-  url: string,
-  topology?: Topology,
-  ignoresApiServices?: boolean,
-): Download | undefined {
+export function publishedManifest(url: string, engine: Engine, topology?: Topology): Download | undefined {
   const address = url.replace(/^https?:\/\//, '').replace(/[?#].*$/, '');
   const [, text, name] = published.find(([pattern]) => new RegExp(`^${pattern}$`).test(address)) ?? [];
-  return text && { text: text(ignoresApiServices), ...(name === undefined ? {} : { note: noteOn(name, topology) }) };
+  return text && { text: text(engine), ...(name === undefined ? {} : { note: noteOn(name, topology) }) };
 }
 
 /** For kubectl outside a terminal, such as in a pod, where nothing is fetched. */
-export function* downloadBuiltIn(url: string, ignoresApiServices?: boolean): Process<Download> {
+export function* downloadBuiltIn(url: string, engine: Engine): Process<Download> {
   return (
-    publishedManifest(url, undefined, ignoresApiServices) ?? {
+    publishedManifest(url, engine) ?? {
       error: "Only kubectl in the page's terminal can fetch a URL. Run it there.",
     }
   );

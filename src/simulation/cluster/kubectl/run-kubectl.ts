@@ -6,7 +6,6 @@ import { kubectlModule } from './lazy.ts';
 export interface Caller extends KubectlContext {
   /** The student in a served class who runs kubectl, or whose pod does. */
   readonly student?: string | undefined;
-  readonly ignoresApiServices?: boolean;
 }
 
 export const studentRestrictions = (student: string): Partial<KubectlContext> => ({
@@ -19,13 +18,14 @@ export const studentRestrictions = (student: string): Partial<KubectlContext> =>
 
 /** Runs kubectl in a cluster whose simulated Internet serves the manifests that tutorials link to. */
 export function* runKubectl(
-  { student, ignoresApiServices, ...context }: Caller,
+  { student, ...context }: Caller,
   argv: readonly string[],
   stdin?: string,
 ): Process<KubectlResult> {
   const kubectl = yield* kubectlModule.load();
-  if (student) yield* throttle(context.client.actor.engine, student, 'kubectl');
+  const { engine } = context.client.actor;
+  if (student) yield* throttle(engine, student, 'kubectl');
   const restrictions = student ? studentRestrictions(student) : {};
-  const download: KubectlContext['download'] = (url) => kubectl.downloadBuiltIn(url, ignoresApiServices);
+  const download: KubectlContext['download'] = (url) => kubectl.downloadBuiltIn(url, engine);
   return yield* kubectl.runKubectl({ download, ...context, ...restrictions }, argv, stdin);
 }

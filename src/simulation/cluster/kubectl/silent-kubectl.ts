@@ -5,12 +5,11 @@ import { runKubectl } from './run-kubectl.ts';
 interface Caller {
   readonly kubectl: Actor;
   readonly connect: () => () => Actor;
-  readonly leniency: { readonly ignoresApiServices: boolean };
 }
 
 /** Runs kubectl as the administrator, without a kubeconfig and without printing its output. */
 export function* silentKubectl(
-  { kubectl, connect, leniency }: Caller,
+  { kubectl, connect }: Caller,
   argv: readonly string[],
   stdin?: string,
 ): ReturnType<typeof runKubectl> {
@@ -21,7 +20,7 @@ export function* silentKubectl(
     burst: 300,
   });
   try {
-    return yield* runKubectl({ client, ignoresApiServices: leniency.ignoresApiServices }, argv, stdin);
+    return yield* runKubectl({ client }, argv, stdin);
   } finally {
     client.close();
   }

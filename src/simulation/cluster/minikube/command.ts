@@ -37,7 +37,7 @@ export const flagValue = (options: Options, ...names: readonly string[]): string
 export const profileOf = ({ options }: Invocation): string => flagValue(options, 'p', 'profile') ?? 'minikube';
 
 /** Whether the session's commands rely on the earlier behavior, which checked less and removed less. */
-export const isEarlier = ({ cluster }: Workstation): boolean => cluster.assembly.leniency.misreadsMinikube;
+export const isEarlier = ({ cluster }: Workstation): boolean => cluster.engine.leniency.misreadsMinikube === true;
 
 export const TOO_EARLY = 'this session was saved before that command was simulated. Start a new cluster to use it.';
 

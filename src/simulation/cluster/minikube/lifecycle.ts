@@ -152,14 +152,14 @@ class Minikube {
     const line = yield* this.kubeadm(nodesOf(this.cluster)[0].machine, 'token create --print-join-command');
     yield* this.kubeadm(host.machine, line.trim().replace(/^kubeadm /, ''));
     this.configureKubectl(host.machine);
-    if (this.cluster.assembly.leniency.misreadsMinikube) return;
+    if (this.cluster.engine.leniency.misreadsMinikube) return;
     const labels = ['minikube.k8s.io/name=minikube', 'minikube.k8s.io/primary=false'];
     yield* this.untilSuccess(['label', 'node', host.machine.name, ...labels]);
   }
 
   private configureKubectl(machine: Machine): void {
     const config = machineFiles(nodesOf(this.cluster)[0].machine).get('etc/kubernetes/admin.conf');
-    if (config !== undefined && !this.cluster.assembly.leniency.misreadsMinikube)
+    if (config !== undefined && !this.cluster.engine.leniency.misreadsMinikube)
       machineFiles(machine).set('root/.kube/config', config);
   }
 
@@ -199,7 +199,7 @@ class Minikube {
       yield* this.kubeadm(host.machine, 'reset --force');
     }
     yield* this.stopAll();
-    if (this.cluster.assembly.leniency.misreadsMinikube) return;
+    if (this.cluster.engine.leniency.misreadsMinikube) return;
     for (const { machine } of nodesOf(this.cluster).slice(1)) removeWorker(this.cluster, machine.name);
   }
 

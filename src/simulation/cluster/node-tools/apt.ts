@@ -33,8 +33,8 @@ const installedOn = ({ engine }: ClusterControl, machine: Machine): ReadonlyMap<
   ]);
 
 /** The releases in the package lists, newest first. */
-const availableOn = ({ assembly, engine }: ClusterControl, machine: Machine): readonly Release[] =>
-  assembly.leniency.keepsPackages ? [engine.release] : listedVersions(machine).flatMap(patchReleases);
+const availableOn = ({ engine }: ClusterControl, machine: Machine): readonly Release[] =>
+  engine.leniency.ignoresKubeadmSettings ? [engine.release] : listedVersions(machine).flatMap(patchReleases);
 
 const matches = (version: string, wanted: string): boolean =>
   wanted.endsWith('*') ? version.startsWith(wanted.slice(0, -1)) : version === wanted;
@@ -120,8 +120,8 @@ function changesFor(
   return [...changes.values()].sort((a, b) => compareStrings(a.name, b.name));
 }
 
-const hintFor = ({ assembly }: ClusterControl): string =>
-  assembly.leniency.keepsPackages
+const hintFor = ({ engine }: ClusterControl): string =>
+  engine.leniency.ignoresKubeadmSettings
     ? "Kubeglass note: a session from an earlier version of Kubeglass can't be upgraded. Start a new cluster."
     : `Kubeglass note: apt-cache madison kubeadm lists the versions. For another minor version, change ${SOURCE_LIST} and run apt-get update.`;
 

@@ -25,8 +25,7 @@ function startMessages(
   { gitVersion, has }: Release,
 ): readonly Message[] {
   const { component, machine } = actor;
-  const configured = assembly.leniency.ignoresKubeProxyMode ? undefined : assembly.kubeadmComponents;
-  const mode = proxySettings(topology, configured, actor).mode ?? 'iptables';
+  const mode = proxySettings(topology, assembly.kubeadmComponents, actor).mode ?? 'iptables';
   const address = hostAddress(machine.name);
   const serving = (at: string): Message => ['secure_serving.go:213', `Serving securely on ${at}`];
   const election: Message = ['leaderelection.go:257', `attempting to acquire leader lease kube-system/${component}...`];

@@ -1,4 +1,5 @@
 import type { KubectlContext } from '../../components/kubectl/index.ts';
+import { refuses } from '../../contracts/leniency.ts';
 import { kubeglassNote } from '../../contracts/support.ts';
 import { hostAddress } from '../../linux/index.ts';
 import type { ToolCall } from '../../userland/terminal/index.ts';
@@ -15,7 +16,7 @@ const IMPLIED = [ROOT_KUBECONFIG, '/etc/kubernetes/admin.conf'];
 /** Commands that don't contact the API server. */
 const OFFLINE = /^(config|completion|help|kustomize|options|plugin|)$/;
 
-type Servers = Pick<Assembly, 'kubeadmComponents' | 'apiservers' | 'leniency'>;
+type Servers = Pick<Assembly, 'kubeadmComponents' | 'apiservers'>;
 type Found = Pick<KubectlContext, 'kubeconfig' | 'isKubeconfigNew'> | { readonly error: string };
 
 const refused = (address: string): string =>
@@ -33,7 +34,7 @@ export function findKubeconfig(
   preconfigured?: string,
   minikube?: { readonly isStopped: boolean },
 ): Found {
-  const isLenient = servers.leniency.ignoresKubectlSettings;
+  const isLenient = !refuses(call.world.leniency, 3);
   if (isLenient && preconfigured) return { kubeconfig: preconfigured };
   const { options, rest } = optionsOf(call.words, 'n', ['kubeconfig', 'context', 'namespace']);
   const given = options.get('kubeconfig');

@@ -12,7 +12,6 @@ import { runtimeOf } from '../assembly/node-programs.ts';
 import { writeKubeletFiles } from '../configuration/node-files.ts';
 import { type PackageName, packageRelease } from '../assembly/package-releases.ts';
 import { kubectlIo, readsInput } from '../kubectl/kubectl-io.ts';
-import { kubectlLeniency } from '../kubectl/kubectl-leniency.ts';
 import { collectNotes } from '../kubectl/object-notes.ts';
 import { logComponents } from './component-logs.ts';
 import { deleteDataDirectory } from './etcd-data.ts';
@@ -31,7 +30,7 @@ export function machineTools(
   download: KubectlContext['download'],
   terminalOf: (call: ToolCall) => KubectlTerminal,
 ): readonly (readonly [string, Tool])[] {
-  if (!cluster.assembly.kubeadmComponents) writeKubeletFiles(machine, cluster.assembly.leniency.omitsRuntimeEndpoint);
+  if (!cluster.assembly.kubeadmComponents) writeKubeletFiles(machine, cluster.engine);
   const run =
     (name: PackageName, program: (self: Actor, call: ToolCall) => Process<number>): Tool =>
     (call) =>
@@ -102,7 +101,7 @@ function* kubectl(
   terminal: KubectlTerminal,
 ): Process<number> {
   const { files, input } = call;
-  const { hasNoTerminalOnNodes } = assembly.leniency;
+  const { hasNoTerminalOnNodes } = self.engine.leniency;
   const found = findKubeconfig(call, assembly);
   if ('error' in found) return (call.err(`${found.error}\n`), 1);
   const client = new Client(self, assembly.connect(), {
@@ -118,7 +117,6 @@ function* kubectl(
     ...collectNotes(notes, topology, assembly.apiserver.release),
     canListen: true,
     serverRelease: assembly.apiserver.release,
-    ...kubectlLeniency(assembly.leniency),
     ...found,
     ...kubectlIo(call, files),
     ...(hasNoTerminalOnNodes ? {} : terminal),
@@ -142,8 +140,6 @@ function contextOf(cluster: ClusterControl, self: Actor, call: KubeadmCall): Kub
     address: hostAddress(machine.name),
     files: directoryOf(machine, () => engine.nowUs),
     absolutePath: (path) => call.path(path),
-    ignoresSettings: assembly.leniency.ignoresKubeadmSettings,
-    ignoresCertificateExpiry: assembly.leniency.ignoresCertificateExpiry,
     kubeletConfiguration: () =>
       cluster.object('configmaps/kube-system/kubelet-config')?.data?.kubelet as string | undefined,
     out: (text) => call.out(text),

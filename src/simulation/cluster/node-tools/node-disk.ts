@@ -89,7 +89,7 @@ class NodeDisk extends MachineDisk {
 
 /** Undefined before revision 6, where `rm` on a node must not reach a pod's files. */
 export const nodeDiskOf = (cluster: ClusterControl, machine: Machine): MachineDisk | undefined =>
-  cluster.assembly.leniency.ignoresCgroups ? undefined : new NodeDisk(cluster, machine);
+  cluster.engine.leniency.ignoresCgroups ? undefined : new NodeDisk(cluster, machine);
 
 /** `rm` on a node, which explains why it kept a file. */
 export const rm: Tool = function* (call) {

@@ -6,7 +6,6 @@ import { Engine, type Process } from '../../engine/index.ts';
 import { releaseOf } from '../../versions/index.ts';
 import { assemble, type Assembly } from '../assembly/assembly.ts';
 import { clusterCidrOf } from '../assembly/node-programs.ts';
-import type { Leniency } from '../assembly/revisions.ts';
 import { Supervisor } from '../assembly/supervisor.ts';
 
 const SECOND_US = 1_000_000;
@@ -26,9 +25,8 @@ export const placeOf = ({ namespace = 'default', name }: RunningWorkload): strin
  * the full cluster. Each step does a bounded amount of work and yields 0. Returns the small cluster.
  */
 export function* rehearse(
-  { seed, naming }: Engine,
+  { seed, naming, leniency }: Engine,
   topology: Topology,
-  leniency: Leniency,
   examples: readonly NodeSpec[],
 ): Generator<number, { assembly: Assembly; endUs: number }, void> {
   const engine = new Engine({
@@ -36,6 +34,7 @@ export function* rehearse(
     naming: naming.way,
     traceCapacity: 1_024,
     release: releaseOf(topology.kubernetesVersion),
+    leniency,
   });
   const workloads = topology.running ?? [];
   const nodes = [...examples, ...stages(workloads.length, topology)];
@@ -44,12 +43,7 @@ export function* rehearse(
     topology.controlPlane.replicas === 3
       ? topology.controlPlane
       : { ...topology.controlPlane, etcdMembers: 1 as const };
-  const assembly = assemble(
-    engine,
-    { ...topology, controlPlane, nodes, running: undefined },
-    leniency,
-    clusterCidrOf(topology),
-  );
+  const assembly = assemble(engine, { ...topology, controlPlane, nodes, running: undefined }, clusterCidrOf(topology));
   new Supervisor(engine, topology.hollow ?? false).bootAll(assembly.hosts.values());
   yield* run(engine, SETTLED_US);
   assembly.kubectl.start();

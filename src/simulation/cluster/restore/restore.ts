@@ -22,7 +22,7 @@ const PODS_PER_NODE = 2;
  * and yields the fraction done, which is below 1.
  */
 export function* restore(engine: Engine, assembly: Assembly, topology: Topology): Generator<number, void, void> {
-  const rehearsal = yield* rehearse(engine, topology, assembly.leniency, examplesOf(topology.nodes));
+  const rehearsal = yield* rehearse(engine, topology, examplesOf(topology.nodes));
   const patterns = new Patterns(rehearsal.assembly, topology, rehearsal.endUs + AGE_US);
   const backup = new Backup(engine, assembly);
   const restoring = new RunningNodes(engine, assembly, topology, backup, patterns);

@@ -8,7 +8,7 @@ import {
 } from '../../../protocol/commands/fetch.ts';
 import type { Topology } from '../../../protocol/scenarios/topology.ts';
 import type { Download } from '../../contracts/downloads.ts';
-import { Future, type Process } from '../../engine/index.ts';
+import { type Engine, Future, type Process } from '../../engine/index.ts';
 import { isPublicName } from '../../outside/internet/names.ts';
 import { publishedManifest } from '../kubectl/published-manifests.ts';
 
@@ -55,10 +55,10 @@ export class Fetches {
   }
 
   /** Returns a built-in file at once. For any other URL, waits for the page's answer. */
-  *download(url: string, ignoresApiServices?: boolean): Process<Download> {
+  *download(url: string, engine: Engine): Process<Download> {
     const source = sourceUrlOf(url);
     if (source === undefined) return { error: NOT_PUBLIC };
-    const builtIn = publishedManifest(source, this.topology, ignoresApiServices);
+    const builtIn = publishedManifest(source, engine, this.topology);
     if (builtIn) return builtIn;
     const host = hostOf(source);
     if (!isPublicName(host) && !isLoopback(host)) return { error: NOT_PUBLIC };

@@ -1,4 +1,3 @@
-import type { ProgramLeniency } from '../../contracts/leniency.ts';
 import type { Process } from '../../engine/index.ts';
 import { readAll, type ToolCall } from '../../userland/terminal/index.ts';
 import { markGenerated } from '../assembly/generated-secrets.ts';
@@ -11,7 +10,6 @@ import { helmModule } from './lazy.ts';
 export function* helmTool(
   call: ToolCall,
   caller: Caller & ReturnType<typeof kubectlIo>,
-  { skipsInputChecks = false }: ProgramLeniency,
   connectionError?: string,
 ): Process<number> {
   const { runHelm } = yield* helmModule.load();
@@ -22,7 +20,6 @@ export function* helmTool(
       ...caller,
       ...(caller.student && studentRestrictions(caller.student)),
       connectionError,
-      skipsInputChecks,
       variables: call.variables,
       removeFile: (path) => void call.files.remove(call.path(path)),
       makeDirectory: (path) => void call.files.makeDirectory(call.path(path)),

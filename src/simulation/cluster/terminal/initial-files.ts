@@ -6,8 +6,9 @@ import type { AssembledCluster } from '../assembly/cluster-parts.ts';
 import { minikubeConfig } from '../minikube/kubeconfig.ts';
 
 /** The files that the terminal's machine starts with, for the administrator or for a student in a class. */
-export function initialFiles({ assembly: { leniency }, topology }: AssembledCluster, student?: string): Home {
-  const home = newHome(leniency.lacksSystemDirectories);
+export function initialFiles({ engine: { leniency }, topology }: AssembledCluster, student?: string): Home {
+  const home = newHome();
+  if (leniency.lacksSystemDirectories) for (const path of ['/root', '/opt']) home.removeDirectory(path);
   if (leniency.lacksLabTools) return home;
   const config = topology.minikube && !student ? minikubeConfig(topology.nodes[0].name) : initialKubeconfig(student);
   home.write(`${HOME}/.kube/config`, toYaml(config));

@@ -28,7 +28,6 @@ import {
 import type { Assembly } from '../assembly/assembly.ts';
 import { ClosableClient } from '../kubectl/closable-client.ts';
 import { kubectlIo, readsInput } from '../kubectl/kubectl-io.ts';
-import { kubectlLeniency } from '../kubectl/kubectl-leniency.ts';
 import { runKubectl } from '../kubectl/run-kubectl.ts';
 import { minikubeOf } from '../minikube/lifecycle.ts';
 import { findKubeconfig } from '../node-tools/kubeconfig.ts';
@@ -63,7 +62,6 @@ interface Callers {
   readonly kubectl: Actor;
   /** Opens a connection to an API server. */
   readonly connect: () => () => Actor;
-  readonly leniency: Assembly['leniency'];
   /** The repositories of the images that were built on the user's machine. */
   readonly ownImages: Set<string>;
   readonly hosts: Assembly['hosts'];
@@ -74,7 +72,7 @@ interface Callers {
   readonly cluster: () => Parameters<typeof machineTools>[0];
 }
 
-type Downloader = Fetches['download'];
+type Downloader = (url: string) => ReturnType<Fetches['download']>;
 
 interface Answering {
   stdout: string;
@@ -229,7 +227,7 @@ export class Terminals {
       this.show(id, kind, url, { fetch }),
     );
     this.fetches.set(id, fetches);
-    const download: Downloader = (url) => fetches.download(url, this.callers.leniency.ignoresApiServices);
+    const download: Downloader = (url) => fetches.download(url, this.callers.kubectl.engine);
     // A job that was left running on a node may still print after the terminal has been closed.
     const print = (kind: 'stdout' | 'stderr') => (text: string) => {
       if (this.terminals.get(id) === terminal) this.print(id, kind, readableText(text));
@@ -237,14 +235,13 @@ export class Terminals {
     const terminal: Terminal = new Terminal({
       actor: this.callers.kubectl,
       home: this.home,
-      leniency: this.callers.leniency,
       tools: (own) => [
         ...this.adminTools(id, own, download).map(([name, tool]) => [name, this.student ? teacherOnly : tool] as const),
         ...this.networkTools(usersNetwork(this.callers.cluster(), this.student), download),
         ['open', this.browser.tool],
         ['xdg-open', this.browser.tool],
         ...(this.callers.cluster().assembly.kubeadmComponents ? [['kubeadm', onlyThere] as const] : []),
-        ...(this.callers.leniency.lacksLabTools ? ['kubectl'] : ['kubectl', 'helm']).map(
+        ...(this.callers.kubectl.engine.leniency.lacksLabTools ? ['kubectl'] : ['kubectl', 'helm']).map(
           (name) => [name, (call: ToolCall) => this.runClient(call, own, download, name === 'helm')] as const,
         ),
       ],
@@ -275,7 +272,9 @@ export class Terminals {
   }
 
   private networkTools(network: Parameters<typeof networkTools>[0], download: Downloader) {
-    return networkTools(this.callers.leniency.answersUrlsWithPlaceholder ? network : { ...network, download });
+    return networkTools(
+      this.callers.kubectl.engine.leniency.answersUrlsWithPlaceholder ? network : { ...network, download },
+    );
   }
 
   private sshTool(own: Terminal, download: Downloader): Tool {
@@ -345,7 +344,6 @@ export class Terminals {
       download,
       canListen: true,
       serverRelease: this.callers.cluster().assembly.apiserver.release,
-      ...kubectlLeniency(this.callers.leniency),
       ...found,
       ...kubectlIo(call, home),
       ...kubectlTerminal(call, own),
@@ -353,7 +351,7 @@ export class Terminals {
     try {
       const stdin = !isHelm && readsInput(argv, call.input.isTerminal) ? yield* readAll(call.input) : undefined;
       const exitCode = isHelm
-        ? yield* helmTool(call, context, this.callers.leniency, error)
+        ? yield* helmTool(call, context, error)
         : (yield* runKubectl(context, argv, stdin)).exitCode;
       for (const note of notes) call.err(`${note}\n`);
       return exitCode;

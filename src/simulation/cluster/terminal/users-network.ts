@@ -46,7 +46,7 @@ export function usersNetwork(cluster: ClusterControl, student?: string) {
     request,
     hosts: names,
     nameServer: GATEWAY,
-    hasLocalhostDomain: !cluster.assembly.leniency.lacksLabTools,
+    hasLocalhostDomain: true,
   };
 }
 

@@ -10,12 +10,12 @@ export function workstationTools(
   store: ImageStore,
   openInBrowser: (url: string) => void,
 ): (readonly [string, Tool])[] {
-  const { kubectl, registry, leniency } = cluster.assembly;
+  const { kubectl, registry } = cluster.assembly;
   const workstation = { cluster, docker: { actor: kubectl, registry: () => registry, store }, openInBrowser };
   const builder = withDockerEnv(imageTool(workstation.docker), workstation);
   return [
     ...builders.map((name) => [name, builder] as const),
     ['minikube', minikubeTool(workstation)],
-    ...(leniency.lacksLabTools ? [] : [['kind', kindTool(workstation)] as const]),
+    ...(cluster.engine.leniency.lacksLabTools ? [] : [['kind', kindTool(workstation)] as const]),
   ];
 }

@@ -27,7 +27,7 @@ import { KILLED } from './sessions.ts';
 import { socketsOf } from './sockets.ts';
 import { Stdin } from './stdin.ts';
 import type { ContainerRecord } from './store.ts';
-import { hardwareFiles, identityIn, procFiles } from './proc-files.ts';
+import { hardwareFiles, identityIn, identitySeenBy, procFiles } from './proc-files.ts';
 import { seenFiles, seenProcesses, signalSeen } from './shared-processes.ts';
 import { systemFiles } from './system-files.ts';
 import { reportLookup } from './lookups.ts';
@@ -167,7 +167,7 @@ export class Containers {
         : undefined;
     // The command is killed with its container. Without a deadline, nothing else would end it.
     const killed = (): void => ended.resolve(KILLED);
-    if (!deadline && !this.runtime.options.leniency?.timesOutHooks) (record.onExit ??= []).push(killed);
+    if (!deadline) (record.onExit ??= []).push(killed);
     const exitCode = yield* ended.wait();
     record.onExit = record.onExit?.filter((callback) => callback !== killed);
     if (deadline) deadline.callback = null;
@@ -260,11 +260,9 @@ export class Containers {
 
   mainIo(record: ContainerRecord, process: LinuxProcess): ProgramIo {
     const { runtime } = this;
-    const { leniency } = runtime.options;
     const io = this.ioOf(record, (line) => writeLine(runtime, record, line), process);
     const { stdin, tty } = record.status;
-    if (stdin === undefined && leniency?.dropsUnfinishedLines) return io;
-    if (stdin !== undefined) record.stdin = new Stdin(tty === true, (text) => record.console?.echo(text), leniency);
+    if (stdin !== undefined) record.stdin = new Stdin(tty === true, (text) => record.console?.echo(text));
     return Object.assign(io, { stdin: record.stdin, write: (text: string) => writeText(runtime, record, text) });
   }
 
@@ -340,7 +338,7 @@ export class Containers {
       tables: (tool) => (record.sandbox.status.hostNetwork ? runtime.kernel.netfilter.print(tool) : ''),
       sockets: () => socketsOf(runtime, record),
       user: record.status.user ?? 'root',
-      identity: () => this.filesOf(record).identity(),
+      identity: () => identitySeenBy(runtime, this.filesOf(record).identity()),
       outlive: take,
       kubectl: (call) => runtime.options.kubectl!(kernel.actor, io, call) as ProgramMain,
     };

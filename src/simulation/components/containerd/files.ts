@@ -3,7 +3,7 @@ import type { ProgramIdentity, ProgramSpace } from '../../contracts/programs.ts'
 import type { ImageConfig } from '../../contracts/registry.ts';
 import { defaultOwner, type Disk, type FileOwner, FileTree, SETGID, STICKY } from '../../linux/index.ts';
 import { FULL_DEVICE, NO_SPACE } from '../../contracts/no-space.ts';
-import type { ProgramLeniency } from '../../contracts/leniency.ts';
+import type { Leniency } from '../../contracts/leniency.ts';
 import type { RemoteFiles } from '../../contracts/nfs.ts';
 
 const NOTHING: readonly Mount[] = [];
@@ -77,11 +77,11 @@ export class ContainerFiles {
     nowUs: () => number,
     findIdentity: () => ProgramIdentity,
     onVolume: () => void,
-    leniency: ProgramLeniency = {},
+    leniency: Leniency = {},
   ) {
     this.onVolume = onVolume;
     this.findIdentity = findIdentity;
-    this.isLenient = leniency.ignoresFileModes === true;
+    this.isLenient = leniency.ignoresPermissions === true;
     this.ignoresWriteErrors = leniency.ignoresWriteErrors === true;
     this.fsGroup = security?.fsGroup;
     this.mounts = mounts ?? NOTHING;

@@ -167,7 +167,7 @@ export class Images {
       startUpUs: manifest.startUpUs,
       layers: manifest.layers.map(({ digest }) => digest),
       ...(manifest.user === undefined ? {} : { user: manifest.user }),
-      ...(manifest.isUserGuessed && !this.runtime.options.leniency?.omitsServerNotes && { isUserGuessed: true }),
+      ...(manifest.isUserGuessed && { isUserGuessed: true }),
       ...(manifest.config ? { config: manifest.config } : {}),
     };
     this.runtime.store.images.set(name, image);

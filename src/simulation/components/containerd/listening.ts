@@ -1,4 +1,3 @@
-import type { ProgramLeniency } from '../../contracts/leniency.ts';
 import type {
   HttpAnswer,
   HttpRequest,
@@ -18,6 +17,7 @@ import type { Runtime } from './runtime.ts';
 import { bindingsOf, socketsOf } from './sockets.ts';
 import type { ContainerRecord } from './store.ts';
 import { accepts, type Binding, conflicts, isAssignable, isLoopback, LOCALHOST } from '../../contracts/bindings.ts';
+import { type Leniency, refuses } from '../../contracts/leniency.ts';
 import { limitCalls } from './call-limit.ts';
 import { respondWithNotes } from './notes.ts';
 
@@ -175,9 +175,9 @@ function* after(afterUs: number, asking: Process<PacketAnswer>): Process<PacketA
 
 type Tls = { readonly tls: 'absent' | 'unsimulated' } | { readonly secure: true } | undefined;
 
-function tlsOf(record: ContainerRecord, server: Listener | undefined, port: number, leniency?: ProgramLeniency): Tls {
+function tlsOf(record: ContainerRecord, server: Listener | undefined, port: number, leniency?: Leniency): Tls {
   if (server?.answersHttps) return { secure: true };
-  if (leniency?.ignoresTlsSettings) return undefined;
+  if (!refuses(leniency, 4)) return undefined;
   const isUnknown = record.program.anyPort || server?.anyPort;
   return { tls: isUnknown || (server?.tlsPorts?.includes(port) ?? port % 1000 === 443) ? 'unsimulated' : 'absent' };
 }

@@ -1,4 +1,4 @@
-import type { ProgramLeniency } from '../../contracts/leniency.ts';
+import type { Leniency } from '../../contracts/leniency.ts';
 import type {
   HttpAnswer,
   KubectlCall,
@@ -48,7 +48,7 @@ export interface ContainerdOptions {
   readonly instant?: boolean;
   /** Looks up a container's behavior. Without it, containers idle until they're stopped. */
   readonly programs?: RunProgram;
-  readonly leniency?: ProgramLeniency;
+  readonly leniency?: Leniency;
   /** Loads the code that `programs` and `daemon` need for a container. */
   readonly loadProgram?: (spec: ProgramSpec) => Process<void>;
   readonly imageOverride?: FindImageOverride;

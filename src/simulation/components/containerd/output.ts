@@ -41,7 +41,7 @@ export function writeText(runtime: Runtime, record: ContainerRecord, text: strin
 
 /** Logs the unfinished last line of a process that has exited. */
 export function flushOutput(runtime: Runtime, record: ContainerRecord): void {
-  if (record.openLine === '' || runtime.options.leniency?.dropsUnfinishedLines) return;
+  if (record.openLine === '') return;
   append(runtime, record, record.openLine, true);
   record.openLine = '';
 }

@@ -11,6 +11,14 @@ type LiveFile = readonly [path: string, text: () => string];
 export const identityIn = ({ status: { user = 'root', security } }: ContainerRecord, read: Read): ProgramIdentity =>
   identityOf({ user, ...security }, read('/etc/passwd') ?? '', read('/etc/group') ?? '');
 
+/** With `ignoresPermissions`, a program has the capabilities that servers and tools need, whatever its pod drops. */
+export function identitySeenBy({ options }: Runtime, identity: ProgramIdentity): ProgramIdentity {
+  if (!options.leniency?.ignoresPermissions) return identity;
+  const needed = ['CHOWN', 'SETUID', 'SETGID', 'SYS_CHROOT', 'NET_RAW'];
+  const capabilities = new Set([...identity.capabilities, ...needed]);
+  return { ...identity, capabilities, bounding: capabilities };
+}
+
 /** Returns the container's /proc files for its main process and for the machine. */
 export function procFiles(record: ContainerRecord): readonly LiveFile[] {
   const { status, program } = record;
@@ -41,7 +49,7 @@ const LEAST_QUOTA_US = 1_000;
  * Returns the files that show the machine's memory and CPUs and the container's own limits and usage. Source: Linux
  * Documentation/admin-guide/cgroup-v2.rst.
  */
-export function hardwareFiles({ kernel, options }: Runtime, record: ContainerRecord): readonly LiveFile[] {
+export function hardwareFiles({ kernel }: Runtime, record: ContainerRecord): readonly LiveFile[] {
   const { processors, bootedAtUs, actor } = kernel;
   const count = Math.max(1, Math.floor(processors.millicores / 1_000));
   const processor = (i: number): string =>
@@ -54,7 +62,7 @@ export function hardwareFiles({ kernel, options }: Runtime, record: ContainerRec
     ['/proc/uptime', () => `${seconds()}.00 ${seconds() * count}.00\n`],
     ['/sys/fs/cgroup/memory.max', () => `${record.status.memoryLimitBytes || UNLIMITED}\n`],
     ['/sys/fs/cgroup/cpu.max', () => `${quotaOf(record.status.cpuLimitMillicores)} ${PERIOD_US}\n`],
-    ...(options.leniency?.ignoresCgroups ? [] : usageFiles(kernel, record)),
+    ...usageFiles(kernel, record),
   ];
 }
 

@@ -89,7 +89,7 @@ export class Sandboxes {
     if (isNetworkFailure(reply)) return { error: cniFailure(id, 'add', reply.reason) };
     if ('message' in reply) return { error: cniFailure(id, 'add', reply.message) };
     runtime.kernel.namespaces.setAddress(id, reply.ip);
-    if (!runtime.options.leniency?.ignoresHostPorts) this.mapPorts(id, reply.ip, config);
+    this.mapPorts(id, reply.ip, config);
     return reply.ip;
   }
 

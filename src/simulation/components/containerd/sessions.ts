@@ -30,7 +30,7 @@ export class Sessions {
     if (record === undefined) return notRunning(containerId);
     const stream = context.openStream();
     const console = new Console(tty, aboutOf(record));
-    const input = stdin ? new Stdin(tty, (text) => console.echo(text), this.runtime.options.leniency) : undefined;
+    const input = stdin ? new Stdin(tty, (text) => console.echo(text)) : undefined;
     console.join(stream);
     const write = (text: string): void => console.write(text);
     const note = (line: string): void =>

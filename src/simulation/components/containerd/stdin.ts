@@ -1,4 +1,3 @@
-import type { ProgramLeniency } from '../../contracts/leniency.ts';
 import type { ProgramInput, ProgramWait } from '../../contracts/programs.ts';
 import { Signal } from '../../engine/index.ts';
 
@@ -20,12 +19,10 @@ export class Stdin implements ProgramInput {
   private typed = '';
   private readonly changed = new Signal();
   readonly echo: (text: string) => void;
-  private readonly leniency: ProgramLeniency | undefined;
 
-  constructor(tty: boolean, echo: (text: string) => void, leniency: ProgramLeniency | undefined) {
+  constructor(tty: boolean, echo: (text: string) => void) {
     this.tty = tty;
     this.echo = echo;
-    this.leniency = leniency;
   }
 
   readonly onInterrupt = (handler: () => boolean): (() => void) => {
@@ -34,7 +31,7 @@ export class Stdin implements ProgramInput {
   };
 
   readonly editLine = function* (this: Stdin): Generator<ProgramWait, string | undefined, unknown> {
-    this.isEditing = !this.leniency?.ignoresInterrupts;
+    this.isEditing = true;
     try {
       return yield* this.line();
     } finally {

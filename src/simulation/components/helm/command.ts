@@ -1,5 +1,6 @@
 import { isStatusFailure, type Status } from '../../apimachinery/status.ts';
 import { isConnectionFailure } from '../../client-go/client.ts';
+import { refuses } from '../../contracts/leniency.ts';
 import { kubeglassNote } from '../../contracts/support.ts';
 import type { Process } from '../../engine/index.ts';
 import type { Flag } from '../kubectl/arguments/flags.ts';
@@ -15,8 +16,6 @@ export interface HelmContext extends Omit<KubectlContext, FileAccess>, Required<
   readonly variables: ReadonlyMap<string, string>;
   /** Why the kubeconfig can't be used. Only commands that need the cluster fail with it. */
   readonly connectionError?: string;
-  /** See `ProgramLeniency`. */
-  readonly skipsInputChecks: boolean;
   /** Receives the base64 values of Secrets that contain nothing of the user's, before they're sent. */
   readonly onGenerated: (values: readonly string[]) => void;
 }
@@ -40,7 +39,7 @@ export interface Command {
   readonly usage: string;
   readonly summary: string;
   readonly flags?: readonly Flag[];
-  /** With `skipsInputChecks`, these add to `flags`, or replace those with the same names. */
+  /** Before revision 7, these add to `flags`, or replace those with the same names. */
   readonly lenientFlags?: readonly Flag[];
   /** True if it doesn't need the cluster. */
   readonly offline?: boolean;
@@ -51,8 +50,9 @@ export interface Command {
 
 export const note = ({ context }: Helm, message: string): void => context.onNote?.(kubeglassNote(message));
 
-/** Whether the session is from before Helm's checks, and must keep the releases that it had. */
-export const isLenient = ({ context }: Helm): boolean => context.skipsInputChecks;
+/** Whether the session is from before Helm refused the flags and input that the real one does. */
+export const isLenient = ({ context }: Pick<Helm, 'context'>): boolean =>
+  !refuses(context.client.actor.engine.leniency, 7);
 
 export const isDryRun = ({ flags }: Helm): boolean => !/^(none|false|f|0|)$/i.test(flags.text('dry-run'));
 

@@ -3,7 +3,7 @@ import { kubeglassNote, splitNames } from '../../contracts/support.ts';
 import { bool, type Flag, int, text } from '../kubectl/arguments/flags.ts';
 import { type Flags, parseArguments, type ParsedLine } from '../kubectl/arguments/parse.ts';
 import { KubectlError } from '../kubectl/errors.ts';
-import type { Command, HelmContext } from './command.ts';
+import { type Command, type HelmContext, isLenient } from './command.ts';
 import { fail } from './error.ts';
 import { helmFlags } from './support.ts';
 
@@ -77,7 +77,7 @@ function parse(command: Command, words: readonly string[], known: readonly Flag[
 
 /** Parses what follows a command's name, and notes flags that have no effect. Throws HelmError in Helm's words. */
 export function parseLine(context: HelmContext, command: Command, words: readonly string[]): ParsedLine {
-  const all = [...(command.flags ?? []), ...commonFlags, ...((context.skipsInputChecks && command.lenientFlags) || [])];
+  const all = [...(command.flags ?? []), ...commonFlags, ...((isLenient({ context }) && command.lenientFlags) || [])];
   const known = [...new Map(all.map((flag) => [flag.name, flag])).values()];
   const line = parse(command, words, known);
   const { flags } = line;
@@ -90,6 +90,6 @@ export function parseLine(context: HelmContext, command: Command, words: readonl
     const [allowed, error] = choices[name];
     if (!allowed.test(flags.text(name))) fail(error(flags.text(name)));
   }
-  if (!context.skipsInputChecks) checkCombinations(flags);
+  if (!isLenient({ context })) checkCombinations(flags);
   return line;
 }

@@ -37,12 +37,6 @@ export interface KubeApiserverOptions {
    * ServiceAccount's namespace.
    */
   readonly tokenIsolationRole?: string;
-  /** Refuses to create a Binding, except through `pods/binding`. */
-  readonly refusesBindings?: boolean;
-  /** The health endpoints succeed even without etcd. */
-  readonly ignoresEtcdHealth?: boolean;
-  /** Admission webhooks are never called. */
-  readonly ignoresWebhooks?: boolean;
   /** Without it, the cluster's own certificates never expire. */
   readonly checkCertificates?: CertificateCheck;
   readonly inFlight?: InFlightLimits;

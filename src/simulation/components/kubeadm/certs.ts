@@ -46,10 +46,11 @@ export function* certs(context: KubeadmContext, { words, flags }: Given, verb: s
 
 /** Reads `--config`, or else the cluster's configuration. After an expiry that fails, so the defaults apply. */
 function* settingsOf(context: KubeadmContext, path: string | undefined, verb: string): Process<ClusterSettings> {
-  const { files, ignoresCertificateExpiry } = context;
-  if (path && !ignoresCertificateExpiry) return readConfigFile(context, path).ClusterConfiguration ?? {};
+  const { files, self } = context;
+  if (path && !self.engine.leniency.ignoresCertificateExpiry)
+    return readConfigFile(context, path).ClusterConfiguration ?? {};
   const read = files.read(ADMIN) !== undefined && (yield* fetchConfiguration(context, adminClient(context), verb));
-  if (read && 'text' in read) return ignoresCertificateExpiry ? {} : storedSettings(read.text);
+  if (read && 'text' in read) return storedSettings(read.text);
   context.err(`[${verb}] Error reading configuration from the Cluster. Falling back to default configuration\n`);
   return {};
 }

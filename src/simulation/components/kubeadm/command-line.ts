@@ -16,8 +16,8 @@ const longNames: ReadonlyMap<string, string> = new Map(
 const LISTS = ['--ignore-preflight-errors', '--skip-phases'];
 const ON_BY_DEFAULT = ['--certificate-renewal', '--etcd-upgrade'];
 
-function verdictOf({ ignoresSettings }: KubeadmContext, command: string, name: string): Verdict {
-  if (ignoresSettings) {
+function verdictOf({ self }: KubeadmContext, command: string, name: string): Verdict {
+  if (self.engine.leniency.ignoresKubeadmSettings) {
     const known = earlierFlags[command.split('/')[0]];
     const isKnown = known === undefined || splitNames(`${known} --v --rootfs --help`).includes(name);
     return { status: isKnown ? 'implemented' : 'unknown' };
@@ -52,11 +52,10 @@ export function readFlags(context: KubeadmContext, command: string, argv: readon
       );
     const value = attached ?? (switches.has(name) ? 'true' : argv[++at]);
     if (value === undefined) throw new KubeadmError(`flag needs an argument: ${word}`);
-    if (switches.has(name) && value === 'false' && !ON_BY_DEFAULT.includes(name) && !context.ignoresSettings)
-      flags.delete(name);
+    if (switches.has(name) && value === 'false' && !ON_BY_DEFAULT.includes(name)) flags.delete(name);
     else flags.set(name, LISTS.includes(name) && flags.has(name) ? `${flags.get(name)},${value}` : value);
   }
-  if (context.ignoresSettings || flags.has('--help')) return { words, flags };
+  if (context.self.engine.leniency.ignoresKubeadmSettings || flags.has('--help')) return { words, flags };
   checkMixed(flags);
   checkVersion(context, flags.get('--kubernetes-version'));
   for (const [name, value] of flags) report(context, verdictOf(context, command, name), name, value);

@@ -21,10 +21,6 @@ export interface KubeadmContext {
   readonly files: MachineDirectory;
   /** Resolves a path against the working directory. */
   readonly absolutePath: (path: string) => string;
-  /** Accepts fewer flags, ignores those that aren't simulated, and reads no configuration file. */
-  readonly ignoresSettings: boolean;
-  /** Certificates get the default validity, whatever the configuration says. */
-  readonly ignoresCertificateExpiry: boolean;
   /**
    * Returns the configuration for a joining node's kubelet. Differs: `kubeadm join` reads the ConfigMap
    * `kubelet-config` without sending a request.

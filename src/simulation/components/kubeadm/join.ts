@@ -218,7 +218,7 @@ function* becomeNode(
     BOOTSTRAP,
     kubeconfig(`https://${wanted.endpoint}`, authority, 'tls-bootstrap-token-user', { token: wanted.token }),
   );
-  const stored = context.ignoresSettings ? undefined : context.kubeletConfiguration();
+  const stored = context.self.engine.leniency.ignoresKubeadmSettings ? undefined : context.kubeletConfiguration();
   yield* startKubelet(context, stored ?? kubeletConfiguration, registration, true);
   yield* waitForKubelet(context);
   out('[kubelet-start] Waiting for the kubelet to perform the TLS Bootstrap\n');

@@ -12,7 +12,7 @@ export interface Validity {
 /** A year by default, or ten for a CA. Throws `KubeadmError` if the field isn't a duration. */
 export function validityUs(context: KubeadmContext, validity: Validity, isAuthority = false): number {
   const field = isAuthority ? 'caCertificateValidityPeriod' : 'certificateValidityPeriod';
-  const text = context.ignoresCertificateExpiry ? undefined : validity[field];
+  const text = context.self.engine.leniency.ignoresCertificateExpiry ? undefined : validity[field];
   if (text === undefined) return (isAuthority ? 10 : 1) * YEAR_US;
   const us = parseGoDuration(text);
   // A Go duration ends at 292 years.

@@ -3,6 +3,7 @@ import { compareStrings } from '../../apimachinery/equality.ts';
 import type { Process } from '../../engine/index.ts';
 import { clientExpiryUs } from '../../kinds/certificates/expiry.ts';
 import { parseGoDuration, quote } from '../../apimachinery/go-format.ts';
+import { refuses } from '../../contracts/leniency.ts';
 import type { Release } from '../../versions/index.ts';
 import { globalFlags } from './arguments/flags.ts';
 import { parseArguments, type ParsedLine } from './arguments/parse.ts';
@@ -47,7 +48,7 @@ export function* runKubectl(context: KubectlContext, argv: readonly string[], st
     else if (!command.run) yield* withoutSubcommand(session, command, path, line.args);
     else {
       checkRequired(command, line);
-      if (!context.ignoresSettings) checkSimulated(session, command, path, line);
+      if (readsSettings(context)) checkSimulated(session, command, path, line);
       const args = command.takesDashed || !line.dashed ? line.args : [...line.args, ...line.dashed];
       yield* command.run(session, { args, dashed: line.dashed, flags: line.flags, path });
     }
@@ -66,7 +67,7 @@ function sessionFor(context: KubectlContext, command: Command, line: ParsedLine,
   const inChosenContext = inContext(context, command, line.flags.text('context'));
   const timeoutUs = requestTimeoutUs(line);
   return new Session(
-    { ...inChosenContext, requestTimeoutUs: context.ignoresSettings ? undefined : timeoutUs },
+    { ...inChosenContext, requestTimeoutUs: readsSettings(context) ? timeoutUs : undefined },
     credential,
     line.flags.changed('namespace') ? line.flags.text('namespace') : undefined,
     stdin,
@@ -127,13 +128,16 @@ function inContext(context: KubectlContext, command: Command, chosen: string): K
   return { ...context, namespace: found?.context.namespace };
 }
 
+/** Whether the flags that aren't simulated, `--server`, `--request-timeout` and the kubeconfig's token can fail a command. */
+const readsSettings = ({ client }: KubectlContext): boolean => refuses(client.actor.engine.leniency, 3);
+
 /**
  * Validates `--user` and `--cluster`, which select kubeconfig entries, unless the command defines its own such flags.
  */
 function checkEntries(context: KubectlContext, command: Command, { flags }: ParsedLine): void {
   const asked = (name: string): string =>
     command.offline || command.flags?.some((own) => own.name === name) ? '' : flags.text(name);
-  const [user, cluster, server] = [asked('user'), asked('cluster'), context.ignoresSettings ? '' : asked('server')];
+  const [user, cluster, server] = [asked('user'), asked('cluster'), readsSettings(context) ? asked('server') : ''];
   if (user === '' && cluster === '' && server === '') return;
   const config = readKubeconfig(context);
   if (server !== '' && !config.clusters.some((entry) => entry.cluster['server'] === server))
@@ -156,13 +160,13 @@ function requestTimeoutUs({ flags }: ParsedLine): number | undefined {
 
 /** The credential of the kubeconfig's user. A client certificate takes precedence over a token. */
 function configuredCredential(context: KubectlContext, command: Command, { flags }: ParsedLine): Credential {
-  if (context.kubeconfig === undefined || command.offline || context.ignoresSettings) return {};
+  if (context.kubeconfig === undefined || command.offline || !readsSettings(context)) return {};
   const config = readKubeconfig(context);
   const chosen = command.flags?.some(({ name }) => name === 'user') ? '' : flags.text('user');
   const wanted = chosen || contextNamed(config, flags.text('context') || config['current-context'])?.context.user;
   const user = config.users.find(({ name }) => name === wanted)?.user ?? {};
   if (!user['client-certificate-data'] && !user['client-certificate']) return { token: user.token };
-  return context.ignoresCertificateExpiry
+  return context.client.actor.engine.leniency.ignoresCertificateExpiry
     ? {}
     : { expiresUs: clientExpiryUs(user, (path) => context.readFile?.(path)) };
 }

@@ -3,6 +3,7 @@ import type { ApiRequest, ApiResponse, Credential, NonResourceResponse } from '.
 import { isStatusFailure, type Status } from '../../apimachinery/status.ts';
 import { type Client, type RequestOptions, type WatchAnswer } from '../../client-go/index.ts';
 import type { Download } from '../../contracts/downloads.ts';
+import type { Leniency } from '../../contracts/leniency.ts';
 import { kubeglassNote } from '../../contracts/support.ts';
 import type { Process } from '../../engine/index.ts';
 import type { Release } from '../../versions/index.ts';
@@ -33,26 +34,10 @@ export interface KubectlContext {
   readonly tokenRefusal?: string;
   /** If set, a command that would listen on a port fails with the message that this returns. */
   readonly listenRefusal?: (command: string) => string;
-  /** Ignores the flags that aren't simulated, `--server`, `--request-timeout` and the kubeconfig's token. */
-  readonly ignoresSettings?: boolean;
-  /** Kustomize doesn't check a kustomization, and ignores `replacements` and a generator's `behavior`. */
-  readonly skipsKustomizeFields?: boolean;
-  /** After kubectl is killed, `drain` keeps evicting pods, and `run --rm` keeps its connections. */
-  readonly leavesKubectlRunning?: boolean;
-  /** All objects of a file are used, whatever `-l` selects. */
-  readonly ignoresManifestSelector?: boolean;
-  /** `apply --force`, `--embed-certs` and the limits of `logs` have no effect. */
-  readonly dropsFlagValues?: boolean;
-  /** A Go template's variables share one scope, and its functions accept any types. */
-  readonly misreadsTemplates?: boolean;
-  /** `cp` and `config` succeed on a full disk. */
-  readonly ignoresWriteErrors?: boolean;
   /** What `kubectl version` reports for the server. Default: kubectl's own release. */
   readonly serverRelease?: Release;
   /** The namespace of the kubeconfig's context. Defaults to 'default'. */
   readonly namespace?: string;
-  /** The kubeconfig's client certificate never expires, and `kubectl version` doesn't connect. */
-  readonly ignoresCertificateExpiry?: boolean;
   /** The path of the kubeconfig, read with `readFile`. If absent, the cluster's initial kubeconfig is used. */
   readonly kubeconfig?: string;
   /** The file doesn't exist yet and starts empty, instead of with the cluster's own entries. */
@@ -96,6 +81,7 @@ export class Session {
   cause: string | undefined;
   readonly context: KubectlContext;
   readonly client: Client;
+  readonly leniency: Leniency;
   readonly namespace: string;
   /** The namespace was given by `-n`. */
   readonly namespaceGiven: boolean;
@@ -112,6 +98,7 @@ export class Session {
     stdin: string | undefined,
   ) {
     this.context = context;
+    this.leniency = context.client.actor.engine.leniency;
     this.client = context.client;
     this.credential = credential;
     this.namespaceGiven = namespace !== undefined;

@@ -92,14 +92,6 @@ export interface KubeletOptions {
   readonly imageOverride?: FindImageOverride;
   /** Whether a new pod counts as already running. The kubelet starts it, but doesn't report that first start. */
   readonly isAlreadyRunning?: (pod: ObjectMeta) => boolean;
-  /** Counts a failed attempt to create a container as a restart. */
-  readonly countsFailedCreations?: boolean;
-  /** An exec lifecycle hook fails after 2 minutes, like any other call to the runtime. */
-  readonly timesOutHooks?: boolean;
-  /** An unknown program exits in any pod whose restart policy isn't Always, even if it has a port. */
-  readonly endsStandaloneServers?: boolean;
-  /** Mounts an `nfs` volume as a directory on the node, without a server. */
-  readonly mountsNfsLocally?: boolean;
 }
 
 export const CONTAINERD_SOCKET = '/run/containerd/containerd.sock';

@@ -16,8 +16,6 @@ export interface ImageRegistryOptions {
    * holds only what they pushed.
    */
   readonly isOwn?: (repository: string) => boolean;
-  /** Serves an image that isn't in the catalog under any name and tag, and allows any usual tag for the others. */
-  readonly servesUnlistedImages?: boolean;
   /** Returns more fields for the registry's inspection. */
   readonly inspectMore?: () => Partial<InspectionOf<'registry'>>;
 }
@@ -25,7 +23,12 @@ export interface ImageRegistryOptions {
 /** Simulates all image registries in one process: Docker Hub, registry.k8s.io and the others in the catalog. */
 export function imageRegistryProgram(options: ImageRegistryOptions): Program {
   return function* (self: Actor): Process<void> {
-    const registry = new ImageRegistry([...(options.catalogue ?? []), ...catalogue], pushedTo(self.machine), options);
+    const registry = new ImageRegistry(
+      [...(options.catalogue ?? []), ...catalogue],
+      pushedTo(self.machine),
+      options,
+      self.engine.leniency.servesUnlistedImages,
+    );
     self.inspect = (): InspectionOf<'registry'> => ({ ...registry.inspect(), ...options.inspectMore?.() });
     self.serve('registry', function* (body) {
       self.touch();
@@ -77,7 +80,8 @@ class ImageRegistry {
   constructor(
     entries: readonly CatalogueEntry[],
     pushed: Map<string, ImageManifest>,
-    { isOwn = () => false, servesUnlistedImages = false }: ImageRegistryOptions,
+    { isOwn = () => false }: ImageRegistryOptions,
+    servesUnlistedImages = false,
   ) {
     this.entries = entries;
     this.isOwn = servesUnlistedImages ? () => false : isOwn;

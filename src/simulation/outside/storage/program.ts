@@ -15,8 +15,6 @@ import { ExternalResizer } from './resizer.ts';
 
 export interface StorageOptions {
   readonly server: () => Actor;
-  /** Leaves `lost+found` off new ext4 disks. */
-  readonly createsEmptyDisks?: boolean;
   /** Has minikube's StorageClass instead of the usual three. */
   readonly isMinikube?: boolean;
 }
@@ -30,9 +28,9 @@ const MAX_LISTED = 64;
  * feature gates. Snapshots, CSIStorageCapacity and raw block devices aren't supported. A claim for any other
  * provisioner stays Pending, as if that provisioner weren't installed.
  */
-export function storageProgram({ server, createsEmptyDisks, isMinikube }: StorageOptions): Program {
+export function storageProgram({ server, isMinikube }: StorageOptions): Program {
   return function* (self: Actor): Process<void> {
-    const disks = new Disks(self.machine, !createsEmptyDisks);
+    const disks = new Disks(self.machine, !self.engine.leniency.createsEmptyDisks);
     self.inspect = (): InspectionOf<'storage'> => inspect(disks);
     self.serve('csi', function* (body) {
       return answer(disks, body as CsiNodeCall, self);

@@ -1,4 +1,3 @@
-import type { ProgramLeniency } from '../../contracts/leniency.ts';
 import type { FileAttributes } from '../../contracts/programs.ts';
 import type { ImageConfig, ImageManifest } from '../../contracts/registry.ts';
 import { notSimulatedNote } from '../../contracts/support.ts';
@@ -26,7 +25,6 @@ export interface BuildRequest {
   readonly arguments: readonly Variable[];
   /** The name of the last stage to build. */
   readonly target: string | undefined;
-  readonly leniency: ProgramLeniency | undefined;
   readonly tell: (text: string) => void;
 }
 
@@ -70,7 +68,7 @@ export class Builder {
   constructor(line: Line, request: BuildRequest) {
     this.line = line;
     this.request = request;
-    this.isLenient = request.leniency?.ignoresBuildErrors === true;
+    this.isLenient = line.actor.engine.leniency.ignoresBuildErrors === true;
   }
 
   /** Returns the image's manifest, or an error message. */
@@ -143,7 +141,7 @@ export class Builder {
         return yield* this.copy(stage!, { ...instruction, words }, title, expand);
       case 'WORKDIR':
         stage!.folder = normal(expand(text), stage!.folder);
-        if (!this.request.leniency?.findsNoScripts) stage!.config.workingDir = stage!.folder;
+        if (!this.isLenient) stage!.config.workingDir = stage!.folder;
         return yield* this.layer(stage!, title, expand(text), 0, 0);
       case 'ARG':
         for (const { name: key, value } of assignmentsIn(text, variables)) {
@@ -198,16 +196,15 @@ export class Builder {
   }
 
   private baseOf({ config }: Stage): string {
-    return catalogName({ image: config.base, leniency: this.request.leniency });
+    return catalogName({ image: config.base, leniency: this.line.actor.engine.leniency });
   }
 
   private *runScript(stage: Stage, script: string): ReturnType<typeof runStep> {
     const { folder, config, hasSkipped } = stage;
     const files = config.files as Map<string, string>;
     const owners = new Map<string, FileAttributes>(config.owners);
-    const { leniency } = this.request;
     const base = this.baseOf(stage);
-    const step = { script, folder, env: variablesOf(stage), base, files, owners, hasSkipped, leniency };
+    const step = { script, folder, env: variablesOf(stage), base, files, owners, hasSkipped };
     const result = yield* runStep(this.line.actor, step);
     stage.hasSkipped = result.hasSkipped;
     if (owners.size > 0) config.owners = owners;

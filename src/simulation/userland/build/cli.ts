@@ -117,13 +117,12 @@ function buildArguments({ variables }: ToolCall, args: readonly string[]): reado
 function* build(call: ToolCall, line: Line, args: readonly string[]): Process<number> {
   const { files: home, err, out } = call;
   const { options, rest } = optionsOf(['build', ...args], 'tfmo', VALUED_FLAGS);
-  const { leniency } = call.world;
-  const isQuiet = (options.has('q') || options.has('quiet')) && !leniency?.ignoresBuildErrors;
+  const isQuiet = options.has('q') || options.has('quiet');
   // Progress goes to stderr when piped, so that scripts don't read it, and to stdout on a terminal, so that it doesn't
   // look like an error.
   const progress = call.toTerminal ? out : err;
   const tell = isQuiet ? (text: string) => text.match(/Kubeglass note: .*\n/g)?.forEach((note) => err(note)) : progress;
-  for (const flag of leniency?.ignoresBuildErrors ? [] : options.keys()) {
+  for (const flag of call.world.leniency?.ignoresBuildErrors ? [] : options.keys()) {
     const name = flag.length === 1 ? `-${flag}` : `--${flag}`;
     const { status, note } = buildFlagSupport.check(name);
     if (status === 'unknown') return (err(`unknown flag: ${name}\n`), 125);
@@ -154,7 +153,7 @@ function* build(call: ToolCall, line: Line, args: readonly string[]): Process<nu
     arguments: buildArguments(call, args),
     target: options.get('target'),
   };
-  const built = yield* new Builder(line, { dockerfile, files, tell, leniency, ...settings }).run();
+  const built = yield* new Builder(line, { dockerfile, files, tell, ...settings }).run();
   if (typeof built === 'string') return (err(`ERROR: failed to solve: ${built}\n`), 1);
   const name = value('t', 'tag');
   const whole = newName(call, name ?? built.digest.slice(7, 19));

@@ -1,4 +1,3 @@
-import type { ProgramLeniency } from '../../contracts/leniency.ts';
 import type { FileAttributes } from '../../contracts/programs.ts';
 import { kubeglassNote } from '../../contracts/support.ts';
 import type { Actor, Process } from '../../engine/index.ts';
@@ -24,7 +23,6 @@ interface RunStep {
   readonly owners: Map<string, FileAttributes>;
   /** Whether an earlier step skipped a program. */
   readonly hasSkipped: boolean;
-  readonly leniency: ProgramLeniency | undefined;
 }
 
 interface StepResult {
@@ -40,8 +38,8 @@ export const writesFile = (script: string): boolean => />>?\s*(?!\/dev\/)[^\s&>=
 
 /** Runs the script in the simulated shell, on the base image's known files and those that the build has added. */
 export function* runStep(actor: Actor, step: RunStep): Process<StepResult> {
-  const { script, folder, env, base, files, leniency } = step;
-  const isLenient = leniency?.ignoresBuildErrors === true;
+  const { script, folder, env, base, files } = step;
+  const isLenient = actor.engine.leniency.ignoresBuildErrors;
   yield* imagesModule.load();
   const known = new Map(isLenient ? [] : Object.entries({ ...accountsOf(base), ...imageOf(base).files }));
   const disk = new BuildFiles([...known, ...files], isLenient ? new Map() : step.owners);
@@ -50,7 +48,6 @@ export function* runStep(actor: Actor, step: RunStep): Process<StepResult> {
   let output = '';
   const print = (text: string): void => void (output = (output + text).slice(-MAX_OUTPUT));
   const world = new BuildWorld(actor, disk, base, step.hasSkipped, print);
-  world.leniency = leniency;
   const shell = new Shell(world, '/bin/sh');
   shell.folder = folder;
   for (const { name, value } of env) shell.variables.declare(name, { exported: true }, value);

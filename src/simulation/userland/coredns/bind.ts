@@ -10,7 +10,7 @@ const plugins: Readonly<Record<number, string>> = { 53: 'bind', 8080: 'health', 
 function bindingsOf(io: ProgramIo, block: ServerBlock, port: number): readonly Binding[] {
   const lines = block.plugins.filter(({ name }) => name === plugins[port]);
   if (lines.length === 0 && port !== 53) return [];
-  const hosts = io.spec.leniency?.ignoresBindAddresses ? [] : lines.flatMap(({ args }) => args);
+  const hosts = lines.flatMap(({ args }) => args);
   return boundTo(
     io,
     (hosts.length > 0 ? hosts : ['']).map((host) => ({ address: hostOf(io, host), port })),

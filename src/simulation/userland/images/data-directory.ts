@@ -2,7 +2,7 @@ import type { ProgramIo } from '../../contracts/programs.ts';
 
 /** Returns why the container's user can't write to a directory in a volume, or undefined if it can. */
 export function volumeDenial({ files, spec }: ProgramIo, directory: string): string | undefined {
-  if (spec.leniency?.ignoresFileModes || !files.isVolume(directory)) return undefined;
+  if (spec.leniency?.ignoresPermissions || !files.isVolume(directory)) return undefined;
   let existing = directory;
   while (files.list(existing) === undefined && existing !== '') existing = existing.slice(0, existing.lastIndexOf('/'));
   return files.denial(existing, 'w');
@@ -11,7 +11,7 @@ export function volumeDenial({ files, spec }: ProgramIo, directory: string): str
 /** Whether the container runs as root, but without a capability. */
 export function rootLacks(io: ProgramIo, capability: string): boolean {
   const { uid, capabilities } = io.identity();
-  return uid === 0 && !capabilities.has(capability) && !io.spec.leniency?.ignoresCapabilities;
+  return uid === 0 && !capabilities.has(capability);
 }
 
 /**

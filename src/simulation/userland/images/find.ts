@@ -80,7 +80,7 @@ const asTool =
 /** Not a closure, because every generator function has its own prototype, which slows down the code that resumes it. */
 function* runAsTool(program: ImageProgram, call: ContainerCall): ReturnType<ImageProgram> {
   const { words, out, err, io, variables } = call;
-  const isUnread = program.readsInput?.(words) === false && !call.world.leniency?.consumesKubectlInput;
+  const isUnread = program.readsInput?.(words) === false;
   // A terminal's or container's stdin has no known end, so it isn't read ahead.
   const input = call.input.isOpen === true || isUnread ? '' : yield* readAll(call.input);
   return yield* program({

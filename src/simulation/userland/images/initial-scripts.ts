@@ -67,7 +67,7 @@ function shellCommand({ skipped, variables = [] }: InitialServer, path: string, 
 /** Differs: MongoDB's init scripts don't run. A note names them. */
 export function skipMongoScripts(call: ProgramCall): void {
   const names = (call.io.files.list(FOLDER) ?? []).filter((name) => /\.(js|sh)$/.test(name));
-  if (!call.io.spec.leniency?.misreadsInitScripts) noteSkipped(call, names);
+  noteSkipped(call, names);
 }
 
 function noteSkipped({ io }: ProgramCall, labels: readonly string[]): void {

@@ -44,7 +44,7 @@ export function memcached(): Image {
         const { options } = optionsOf(call.words, 'pmctIlu', ['listen']);
         const port = Number(options.get('p') ?? '11211');
         const given = options.all('l', 'listen').flatMap(([, list]) => list.split(','));
-        const hosts = given.length === 0 || call.io.spec.leniency?.ignoresBindAddresses ? ['*'] : given;
+        const hosts = given.length === 0 ? ['*'] : given;
         return serve(call, {
           startUpUs: 50_000,
           listener: {

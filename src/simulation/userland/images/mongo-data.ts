@@ -1,5 +1,6 @@
 import { compareStrings } from '../../apimachinery/equality.ts';
 import type { ProgramIo } from '../../contracts/programs.ts';
+import { writeFile } from '../write-file.ts';
 import { savedIn, sealed, unsealed } from './saved.ts';
 import { NO_SPACE } from '../../contracts/no-space.ts';
 
@@ -107,9 +108,8 @@ export class MongoData {
 
   private save(count: number): unknown {
     this.io.files.makeDirectory('/data/db');
-    const problem = this.io.files.write(FILE, sealed([...this.collections]), false);
-    if (problem === NO_SPACE && !this.io.spec.leniency?.ignoresWriteErrors)
-      this.collections = new Map(savedIn<[string, Document[]][]>(this.io.files, FILE) ?? []);
+    const problem = writeFile(this.io, FILE, sealed([...this.collections]));
+    if (problem === NO_SPACE) this.collections = new Map(savedIn<[string, Document[]][]>(this.io.files, FILE) ?? []);
     return problem === undefined ? count : { error: problem };
   }
 }

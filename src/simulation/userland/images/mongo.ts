@@ -36,7 +36,7 @@ export function mongo(tag: string): Image {
       if (command[0] === 'mongod') skipMongoScripts(call);
       // mongod's own default is localhost, which applies if a pod's `command` replaces this script.
       const bindsAll = command[0] === 'mongod' && mongoHosts({ io, words: command }) === undefined;
-      return bindsAll && !io.spec.leniency?.ignoresBindAddresses ? [...command, '--bind_ip_all'] : command;
+      return bindsAll ? [...command, '--bind_ip_all'] : command;
     },
     cmd: ['mongod', '--bind_ip_all'],
     programs: {

@@ -156,7 +156,7 @@ function startProblem(io: ProgramIo, configuration: string): string | undefined 
   const { files } = io;
   const isRoot = io.identity().uid === 0;
   const problem = directoryProblem(isRoot || files.isVolume(CACHE) ? files.makeDirectory(CACHE) : 'Permission denied');
-  if (problem !== undefined || io.spec.leniency?.ignoresCapabilities) return problem;
+  if (problem !== undefined || io.spec.leniency?.ignoresPermissions) return problem;
   if (rootLacks(io, 'CHOWN')) return `chown("${CACHE}", 101) failed (1: Operation not permitted)`;
   const [, pid = '/run/nginx.pid'] = /^\s*pid\s+([^\s;]+)/m.exec(files.read(configuration) ?? '') ?? [];
   // /var/run is a link to /run.

@@ -12,6 +12,7 @@ import { databaseRefusal } from './data-directory.ts';
 import { postgresConfiguration, postgresBindings, POSTGRESQL_CONF } from './database-addresses.ts';
 import { type BindFailure, isInUse, unassignable } from '../bind.ts';
 import type { Binding } from '../../contracts/bindings.ts';
+import { refuses } from '../../contracts/leniency.ts';
 import { isFull } from '../write-file.ts';
 import { NO_SPACE } from '../../contracts/no-space.ts';
 import { serverProgram, type ServerCommand } from './server-program.ts';
@@ -87,7 +88,7 @@ function* prepare(
     return 1;
   }
   const entries = io.files.list(folder) ?? [];
-  if (entries.length > 0 && !io.spec.leniency?.acceptsUsedDataDirectory)
+  if (entries.length > 0 && refuses(io.spec.leniency, 3))
     return (print(out, [...introduction, ...notEmpty(folder, entries)]), 1);
   if (isFull(io, folder)) return (print(out, [...introduction, noSpace(folder)]), 1);
   print(out, [...introduction, ...initialized(folder)]);

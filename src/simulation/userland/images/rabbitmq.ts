@@ -109,7 +109,7 @@ function* client({ words, io, out, err }: ProgramCall): ProgramMain {
   }
   if (command === 'ping') out('Ping succeeded\n');
   else if (command.startsWith('check_')) out(`RabbitMQ on node ${node} is fully booted and running\n`);
-  else if (command !== 'status' && !io.spec.leniency?.omitsServerNotes)
+  else if (command !== 'status')
     io.note(notSimulatedNote(`${words[0]} ${command}`, 'it did nothing, and is assumed to succeed'));
   else out(`Status of node ${node} ...\nRuntime\n\nRabbitMQ version: ${heard.answer.text}\n`);
   return 0;

@@ -35,7 +35,7 @@ export function* serve({ io, out }: Pick<ProgramCall, 'io' | 'out'>, service: Se
   if (!close) {
     const failure = bindFailure(io, service.listener);
     print(out, service.bindError?.(failure) ?? [goBindError(failure)]);
-    return io.spec.leniency?.ignoresBindAddresses ? 1 : (service.bindExitCode ?? 1);
+    return service.bindExitCode ?? 1;
   }
   try {
     print(out, service.ready?.() ?? []);

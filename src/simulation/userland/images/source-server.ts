@@ -1,3 +1,4 @@
+import { refuses } from '../../contracts/leniency.ts';
 import type { ProgramMain } from '../../contracts/programs.ts';
 import type { ProgramCall } from './image.ts';
 import { unsupported, unsupportedMessage } from './unsupported.ts';
@@ -22,7 +23,7 @@ export function* sourceServer(call: ProgramCall, source: string, what = ''): Pro
   const program = `the program that ${call.words[0]} runs`;
   const port = portIn(source, variables);
   if (!io.isFirst || io.spec.isTask || (port === undefined && !/listen|serve|run\(/.test(source))) {
-    if (what !== '' && !io.spec.leniency?.skipsUnsupportedScripts) return unsupported(call, what);
+    if (what !== '' && refuses(io.spec.leniency, 3)) return unsupported(call, what);
     io.note(notSimulatedNote(program, "it didn't run, and is assumed to succeed"));
     yield WORK_US;
     return 0;

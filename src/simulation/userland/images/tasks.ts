@@ -1,3 +1,4 @@
+import { refuses } from '../../contracts/leniency.ts';
 import type { ProgramMain } from '../../contracts/programs.ts';
 import type { Image, ProgramCall } from './image.ts';
 import { print } from './serve.ts';
@@ -60,7 +61,7 @@ export function* oneLine(call: ProgramCall, option: RegExp): ProgramMain {
   const [, verb, what] = /^(print|puts|say|echo)\b\s*([^;]+)$/.exec(text) ?? [];
   if (what === undefined) {
     const hasScript = text !== '' || /\.(pl|rb|php)$/.test(words[1] ?? '');
-    if (!hasScript || call.io.spec.leniency?.skipsUnsupportedScripts) return 0;
+    if (!hasScript || !refuses(call.io.spec.leniency, 3)) return 0;
     return unsupported(call, 'scripts other than a single print or exit statement');
   }
   const endsLine = verb === 'puts' || verb === 'say' || words[at].includes('l');

@@ -8,6 +8,7 @@ import { web } from './web.ts';
 import { placeholderNote, withNoteLine, placeholderAnswer } from './placeholder.ts';
 import { unmarked } from './contents.ts';
 import { notFound } from '../../contracts/exec-error.ts';
+import { refuses } from '../../contracts/leniency.ts';
 
 /** How long an unknown program takes when it runs as a task. */
 const WORK_US = 2_000_000;
@@ -70,7 +71,7 @@ export function* work({ io, words, err }: ProgramCall): ProgramMain {
   const name = words[0] === '/entrypoint' ? 'the entrypoint' : words[0];
   const note = notSimulatedNote(`${name} in ${io.spec.image}`, "it's assumed to exist and to succeed");
   // Under the earlier rules, a script may have saved this output.
-  if (!io.spec.leniency?.ignoresCommandOptions) err(`${note}\n`);
+  if (refuses(io.spec.leniency, 4)) err(`${note}\n`);
   yield io.isFirst ? WORK_US : 50_000;
   return 0;
 }
@@ -96,7 +97,7 @@ function server(call: ProgramCall, title: string): ProgramMain {
     grpc: true,
     answersHttps: true,
     notes: [note],
-    lines: spec.leniency?.hidesPlaceholders ? [] : [notSimulatedNote(spec.image, ADVICE)],
+    lines: [notSimulatedNote(spec.image, ADVICE)],
     page: () => placeholderAnswer(spec, withNoteLine(spec, `${title} on ${spec.podName}\n`, note)),
     end: { exitCode: 0, afterUs: 50_000 },
   });

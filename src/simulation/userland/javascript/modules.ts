@@ -158,7 +158,7 @@ function files({ io, workingFolder }: ScriptSurroundings): Thing {
     }),
     mkdirSync: instant('mkdirSync', ([path]): undefined => {
       const problem = io.files.makeDirectory(place(path));
-      if (problem !== undefined && !io.spec.leniency?.ignoresFileModes) throw refused(problem, path, 'mkdir');
+      if (problem !== undefined && !io.spec.leniency?.ignoresPermissions) throw refused(problem, path, 'mkdir');
     }),
     readFile: new Callable('readFile', function* (args): Run<Value> {
       const call = args.at(-1);

@@ -13,6 +13,7 @@ import { bindingsOf, type Site, siteOf } from './site.ts';
 import type { Directive } from './syntax.ts';
 import type { VisitSurroundings, Waiting } from './visit.ts';
 import { regexpModule } from '../../apimachinery/regexp/lazy.ts';
+import { refuses } from '../../contracts/leniency.ts';
 import { addressOf, joinAddress } from '../bind.ts';
 import { nginxNotesModule } from '../lazy.ts';
 
@@ -63,7 +64,7 @@ export function* load(io: ProgramIo, port: number, path = CONFIGURATION): Waitin
   yield* regexpModule.load();
   const read = readConfiguration(io.files, path);
   if (typeof read === 'string') return read;
-  const missing = io.spec.leniency?.ignoresTlsSettings ? undefined : missingCertificate(read, io);
+  const missing = refuses(io.spec.leniency, 4) ? missingCertificate(read, io) : undefined;
   if (missing !== undefined) return missing;
   const site = siteOf(read, io.spec.leniency?.ignoresBindAddresses ? undefined : (host) => addressOf(io, host));
   const unknown = bindingsOf(site).find(({ address }) => !isAddress(address) && !address.includes(':'));
@@ -162,7 +163,7 @@ const WORKER_ID = 101;
 
 /** If nginx starts as root, its workers run as the user `nginx`. */
 function isForbidden({ files, identity, spec }: ProgramIo, path: string): boolean {
-  if (spec.leniency?.ignoresFileModes || !files.isVolume(path)) return false;
+  if (spec.leniency?.ignoresPermissions || !files.isVolume(path)) return false;
   if (identity().uid !== 0) return files.denial(path, 'r') !== undefined;
   const { uid, gid, mode } = files.ownerOf(path);
   return (mode & (uid === WORKER_ID ? 0o400 : gid === WORKER_ID ? 0o040 : 0o004)) === 0;

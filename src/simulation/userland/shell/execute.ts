@@ -41,7 +41,7 @@ function startInBackground(shell: Shell, step: Step, streams: Streams): void {
     words.join(' '),
     inner.guarded(runList(inner, [{ ...step, background: false }], own), own.err),
   );
-  shell.forks.add(job, shell.world.leniency?.leavesJobsRunning ? undefined : shell.groupLeader);
+  shell.forks.add(job, shell.groupLeader);
   // Only an interactive shell gives each job its own process group.
   if (!shell.isScript) inner.groupLeader ??= job;
   inner.pid = job.pid;

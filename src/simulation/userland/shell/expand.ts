@@ -51,7 +51,7 @@ export class Expander {
   /** Expands an assignment's value. `~` is also expanded after a colon, as in `PATH=$PATH:~/bin`. */
   assigned(word: Word): Process<string> {
     const hasHome = (part: Part): boolean => part.kind === 'text' && !part.quoted && part.text.includes(':~');
-    if (!word.some(hasHome) || this.shell.world.leniency?.splitsDeclarations) return this.text(word);
+    if (!word.some(hasHome)) return this.text(word);
     const expanded = (text: string): string =>
       text
         .split(':')

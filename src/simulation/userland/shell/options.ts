@@ -1,3 +1,4 @@
+import { refuses } from '../../contracts/leniency.ts';
 import type { Shell } from './shell.ts';
 
 /** The names for `set -o`, with their letters. Source: bash(1), SHELL BUILTIN COMMANDS. */
@@ -41,7 +42,7 @@ const unsupported = /^(-(keyword|noclobber|noexec|onecmd|posix|verbose)|\+bracee
 export function changeOption(shell: Shell, sign: string, flag: string): string | undefined {
   const isLong = flag.startsWith('o ');
   const name = isLong ? flag.slice(2) : [...letters].find(([, letter]) => letter === flag)?.[0];
-  const isLenient = shell.world.leniency?.ignoresShellOptions;
+  const isLenient = !refuses(shell.world.leniency, 3);
   if (name === undefined || !letters.has(name)) {
     if (isLenient) return undefined;
     if (!shell.isBash) return `illegal option ${sign}${flag}`;

@@ -1,4 +1,5 @@
 import { compileRegExp } from '../../apimachinery/regexp/safe-regexp.ts';
+import { refuses } from '../../contracts/leniency.ts';
 import type { Process } from '../../engine/index.ts';
 import { unescaped } from './escapes.ts';
 import type { Expander } from './expand.ts';
@@ -133,7 +134,7 @@ function* changeOf(part: Parameter, shell: Shell, expander: Expander): Process<(
     const text = second ? yield* expander.text(second) : '';
     return yield* replacement(operator, pattern, text, shell);
   }
-  if (shell.world.leniency?.ignoresShellOptions) return transformations.get(operator) ?? ((value) => value);
+  if (!refuses(shell.world.leniency, 3)) return transformations.get(operator) ?? ((value) => value);
   if (/^[\^,]/.test(operator) && pattern !== '') abort(`Kubeglass does not support a pattern after ${operator}`);
   const change = transformations.get(operator);
   if (change) return change;

@@ -22,10 +22,10 @@ export function permitted({ files, identity, spec }: Pick<ProgramIo, 'files' | '
     linkOf: (path) => files.linkOf(path),
     link: (path, target) => (isDenied(path) ? DENIED : files.link(path, target)),
     change: (path, change) =>
-      isDenied(path) && !spec.leniency?.ignoresFileModes ? 'Operation not permitted' : files.change(path, change),
+      isDenied(path) && !spec.leniency?.ignoresPermissions ? 'Operation not permitted' : files.change(path, change),
     denial(path, access) {
       const problem = files.denial(path, access);
-      if (problem !== undefined || access !== 'w' || spec.leniency?.ignoresFileModes) return problem;
+      if (problem !== undefined || access !== 'w' || spec.leniency?.ignoresPermissions) return problem;
       return isDenied(files.list(path) === undefined ? path : `${path.replace(/\/$/, '')}/-`) ? DENIED : undefined;
     },
     write: (path, text, append) => (isDenied(path) ? DENIED : files.write(path, text, append)),

@@ -1,6 +1,6 @@
 import { cleanPath } from '../../apimachinery/clean-path.ts';
 import type { ProgramWait } from '../../contracts/program-account.ts';
-import type { ProgramLeniency } from '../../contracts/leniency.ts';
+import type { Leniency } from '../../contracts/leniency.ts';
 import type { FileAccess, FileAttributes, ProgramInput, ProgramSpace } from '../../contracts/programs.ts';
 import type { Future, Process } from '../../engine/index.ts';
 import type { Tool } from '../tools/call.ts';
@@ -66,7 +66,7 @@ export interface World {
   readonly isGnu: boolean;
   /** Whether `sh` words its errors like Debian's dash instead of BusyBox's ash. */
   readonly hasDash?: boolean;
-  readonly leniency?: ProgramLeniency;
+  readonly leniency?: Leniency;
   nowUs(): number;
   /** An integer in [0, bound). */
   random(bound: number): number;

@@ -1,3 +1,4 @@
+import { refuses } from '../../contracts/leniency.ts';
 import type { ProgramIo } from '../../contracts/programs.ts';
 import { clock } from '../images/serve.ts';
 import type { Rows } from './printed.ts';
@@ -48,7 +49,7 @@ export function answerSql(server: Server, { sql, user, database }: Asked): Told 
   const { date, time } = clock(io);
   const surroundings = {
     isMysql,
-    skipsUnsupported: io.spec.leniency?.skipsUnsupportedSql,
+    skipsUnsupported: !refuses(io.spec.leniency, 3),
     version,
     host: io.spec.podName,
     user,

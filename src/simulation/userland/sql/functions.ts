@@ -4,7 +4,7 @@ import { isSystemName } from './unsupported.ts';
 /** The session and server state available to SQL functions. */
 export interface SqlSurroundings {
   readonly isMysql: boolean;
-  /** See `ProgramLeniency.skipsUnsupportedSql`. */
+  /** A statement that changes a setting or the schema in an unsupported way succeeds without an effect. */
   readonly skipsUnsupported?: boolean;
   readonly version: string;
   readonly host: string;

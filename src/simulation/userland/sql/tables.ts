@@ -3,7 +3,7 @@ import { savedIn, sealed } from '../images/saved.ts';
 import { parentOf } from '../shell/world.ts';
 import type { Column, Value } from './syntax.ts';
 import { NO_SPACE } from '../../contracts/no-space.ts';
-import type { ProgramLeniency } from '../../contracts/leniency.ts';
+import type { Leniency } from '../../contracts/leniency.ts';
 
 export type Row = readonly Value[];
 
@@ -36,9 +36,9 @@ export class SqlStore {
   users: ReadonlyMap<string, string>;
   private readonly files: ProgramFiles;
   private readonly place: TablePlace;
-  private readonly leniency: ProgramLeniency;
+  private readonly leniency: Leniency;
 
-  constructor(files: ProgramFiles, place: TablePlace, leniency: ProgramLeniency = {}) {
+  constructor(files: ProgramFiles, place: TablePlace, leniency: Leniency = {}) {
     this.leniency = leniency;
     this.files = files;
     this.place = place;

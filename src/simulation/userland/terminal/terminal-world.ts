@@ -37,7 +37,7 @@ export class TerminalWorld implements World {
   isExhausted = false;
   /** The processes of a cluster machine besides this shell's. */
   system: Pick<World, 'processes' | 'signal'> | undefined;
-  leniency: World['leniency'];
+  readonly leniency: World['leniency'];
   private nextPid = 100;
   private readonly running = new Map<number, { readonly command: string; readonly task: Task; readonly job: Job }>();
   private readonly actor: Actor;
@@ -53,6 +53,7 @@ export class TerminalWorld implements World {
     err: (text: string) => void,
   ) {
     this.actor = actor;
+    this.leniency = actor.engine.leniency;
     this.place = place;
     this.hostname = place.hostname;
     this.user = place.user;
@@ -119,7 +120,7 @@ export class TerminalWorld implements World {
   signal(pid: number, signal: string): boolean {
     const job = this.running.get(pid)?.job;
     if (!job) return this.system?.signal(pid, signal) === true;
-    if (signal in fatalSignals && !this.leniency?.leavesJobsRunning) job.stop(128 + fatalSignals[signal]);
+    if (signal in fatalSignals) job.stop(128 + fatalSignals[signal]);
     return true;
   }
 

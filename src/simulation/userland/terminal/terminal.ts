@@ -1,4 +1,3 @@
-import type { ProgramLeniency } from '../../contracts/leniency.ts';
 import { type Actor, Future, type Machine, type Process, Signal, type Task } from '../../engine/index.ts';
 import { Leave } from '../shell/leave.ts';
 import { parseScript } from '../shell/parser.ts';
@@ -41,7 +40,6 @@ export interface TerminalOptions {
   /** Programs in addition to the standard tools. */
   readonly tools: (terminal: Terminal) => readonly (readonly [string, Tool])[];
   readonly listener: TerminalListener;
-  readonly leniency?: ProgramLeniency;
 }
 
 /** The file behind an open editor. `write` returns the reason if it fails. */
@@ -100,7 +98,6 @@ export class Terminal {
   private readonly own: ReadonlyMap<string, Tool>;
   private readonly listener: TerminalListener;
   private readonly actor: Actor;
-  private readonly leniency: ProgramLeniency | undefined;
   /** Lines that were typed but not read yet. An undefined line means end of input. */
   private typed: { readonly line: string | undefined; readonly commands: readonly number[] }[] = [];
   private readonly signal = new Signal();
@@ -114,12 +111,11 @@ export class Terminal {
   /** Callbacks that get the exit code when the shell is ready for the next line. */
   private waiting: ((code: number) => void)[] = [];
 
-  constructor({ actor, home, tools, listener, leniency }: TerminalOptions) {
+  constructor({ actor, home, tools, listener }: TerminalOptions) {
     this.actor = actor;
-    this.leniency = leniency;
     this.listener = listener;
     this.home = home;
-    const labTools = leniency?.lacksLabTools ? [] : Object.entries({ sudo, kustomize, htpasswd });
+    const labTools = actor.engine.leniency.lacksLabTools ? [] : Object.entries({ sudo, kustomize, htpasswd });
     this.own = new Map([...toolsOf(this), ...labTools, ...tools(this)]);
     this.shell = this.freshShell();
   }
@@ -173,7 +169,6 @@ export class Terminal {
       () => this.clear(),
       (text) => listener.stderr(text),
     );
-    world.leniency = this.leniency;
     const shell = new Shell(world, 'bash');
     shell.isScript = false;
     shell.folder = place.home;
@@ -390,7 +385,7 @@ export class Terminal {
     try {
       return yield* saved.wait();
     } finally {
-      if (!this.leniency?.keepsProgramResources) this.edited(editor.edit, undefined);
+      this.edited(editor.edit, undefined);
     }
   }
 }

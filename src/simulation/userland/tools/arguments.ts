@@ -1,6 +1,6 @@
+import { refuses } from '../../contracts/leniency.ts';
 import { notSimulatedNote } from '../../contracts/support.ts';
 import type { ToolCall } from './call.ts';
-import type { Options } from './options.ts';
 
 /** Ends a command in option-table.ts with a message on stderr. By default, the exit code is that of a wrong option. */
 export class ToolError extends Error {
@@ -12,8 +12,8 @@ export class ToolError extends Error {
   }
 }
 
-/** Whether the session keeps the earlier reading of arguments. See `ProgramLeniency`. */
-export const isLenient = ({ world }: ToolCall): boolean => world.leniency?.misreadsToolArguments === true;
+/** Whether the session is from before text tools refused invalid and unsupported values. */
+export const isLenient = ({ world }: ToolCall): boolean => !refuses(world.leniency, 6);
 
 /** Fails with the real command's message. Returns only in a lenient session. */
 export function reject(call: ToolCall, message: string, exitCode?: number): void {
@@ -45,9 +45,3 @@ export function writeTo(call: ToolCall, name: string, text: string, append = fal
   else if (name !== '/dev/null') return call.files.write(call.path(name), text, append);
   return undefined;
 }
-
-/** Every use of these options, in order. A lenient session misses an attached value, unless it follows `prefix`. */
-export const usesOf = (call: ToolCall, options: Options, letters: string, prefix = ''): ReturnType<Options['all']> =>
-  options
-    .all(...letters)
-    .filter(([, value]) => !isLenient(call) || call.words.some((word) => word === value || word === prefix + value));

@@ -1,3 +1,4 @@
+import { refuses } from '../../contracts/leniency.ts';
 import { kubeglassNote } from '../../contracts/support.ts';
 import type { Process } from '../../engine/index.ts';
 import { isLenient, refusalNote, ToolError } from './arguments.ts';
@@ -56,15 +57,14 @@ function* runChecked<Call extends ToolCall>(
   tool: Program<Call>,
 ): Process<number> {
   const { world, err } = call;
-  if (world.leniency?.ignoresCommandOptions) return yield* tool(call);
+  if (!refuses(world.leniency, 4)) return yield* tool(call);
   const { words, used, refusal, dropped } = parse(call, known);
   const failure = world.isGnu && EXITS_WITH_2.has(known.command) ? 2 : 1;
   if (refusal === '--help' || refusal === '--version') return (err(`${summaryOf(name, known)}\n`), 0);
   if (refusal !== undefined) return (err(`${name}: ${refusal}\nTry '${name} --help' for more information.\n`), failure);
   if (dropped !== undefined && !isLenient(call)) return (err(`${refusalNote(`${name} ${dropped}`)}\n`), failure);
-  for (const { names, earlier } of new Set(used)) {
-    if (earlier === 'ignored' && isLenient(call)) continue;
-    if (earlier === 'refused' && isLenient(call)) return (err(`${refusalNote(`${name} ${names[0]}`)}\n`), failure);
+  for (const { names, wasIgnored } of new Set(used)) {
+    if (wasIgnored && isLenient(call)) continue;
     const { status, note } = commandSupport.check(`${known.command}:${names[0]}`);
     if (note !== undefined) err(`${note.replace(` ${known.command} `, ` ${name} `)}\n`);
     if (status === 'unsupported') return failure;
@@ -88,7 +88,7 @@ function summaryOf(name: string, { command, options }: CommandOptions): string {
 /** Reads options as getopt_long does. */
 function parse(call: ToolCall, { command, options }: CommandOptions): Parsed {
   const [program, ...rest] = call.words;
-  const endsAtOperand = WRAPPERS.has(command) || (command === 'tr' && !isLenient(call));
+  const endsAtOperand = WRAPPERS.has(command) || command === 'tr';
   const parsed: Parsed = { words: [program], used: [] };
   while (rest.length > 0 && parsed.refusal === undefined) {
     const word = rest.shift()!;

@@ -50,7 +50,7 @@ function unknownAccount(call: ToolCall, kind: string, owner: string): number {
 }
 
 function fail({ words, err, world }: ToolCall, text: string): number {
-  if (world.leniency?.ignoresFileModes) return 0;
+  if (world.leniency?.ignoresPermissions) return 0;
   err(`${baseName(words[0])}: ${text}\n`);
   return 1;
 }

@@ -9,7 +9,7 @@ export function* chroot(call: ContainerCall): Process<number> {
   const [, root, ...command] = words;
   if (root === undefined) return (err('Usage: chroot NEWROOT [PROG ARGS]\n'), 1);
   const path = call.path(root);
-  const isAllowed = world.can('SYS_CHROOT') || world.leniency?.ignoresCapabilities;
+  const isAllowed = world.can('SYS_CHROOT');
   if (!isDirectory(files, path) || !isAllowed) {
     const problem = isDirectory(files, path) ? 'Operation not permitted' : 'No such file or directory';
     err(`chroot: ${world.isGnu ? 'cannot' : "can't"} change root directory to '${root}': ${problem}\n`);

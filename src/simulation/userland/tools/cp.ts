@@ -1,3 +1,4 @@
+import { refuses } from '../../contracts/leniency.ts';
 import type { Process } from '../../engine/index.ts';
 import { baseName, exists, isDirectory, paddingOf, parentOf } from '../shell/world.ts';
 import type { ToolCall } from './call.ts';
@@ -32,7 +33,7 @@ export function* cp(call: ToolCall): Process<number> {
     const from = call.path(name);
     const to = isInto && !/(^|\/)\.$/.test(name) ? `${target === '/' ? '' : target}/${baseName(from)}` : target;
     const isFolder = isDirectory(files, from);
-    const isMoved = tool === 'mv' && !world.leniency?.ignoresFileModes;
+    const isMoved = tool === 'mv' && !world.leniency?.ignoresPermissions;
     const refusal = isMoved ? files.denial?.(parentOf(from), 'w') : files.denial?.(from, 'r');
     if (!isFolder && files.read(from) === undefined) {
       const what = world.isGnu
@@ -64,7 +65,7 @@ export function* cp(call: ToolCall): Process<number> {
 
 /** Asks before `-i` replaces a file. */
 function* mayOverwrite({ words, files, world, err, input }: ToolCall, path: string, name: string): Process<boolean> {
-  if (files.read(path) === undefined || world.leniency?.ignoresCommandOptions) return true;
+  if (files.read(path) === undefined || !refuses(world.leniency, 4)) return true;
   err(`${baseName(words[0])}: overwrite '${name}'? `);
   return /^y/i.test((yield* input.line()) ?? '');
 }

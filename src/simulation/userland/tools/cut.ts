@@ -1,6 +1,6 @@
 import type { Process } from '../../engine/index.ts';
 import { withoutEnd } from '../shell/streams.ts';
-import { isLenient, refuse, reject } from './arguments.ts';
+import { refuse, reject } from './arguments.ts';
 import { selectBytes } from './bytes.ts';
 import type { ToolCall } from './call.ts';
 import { type Options, optionsOf } from './options.ts';
@@ -22,7 +22,6 @@ export function* cut(call: ToolCall): Process<number> {
     );
   checkOptions(call, options);
   const select = selectorOf(
-    call,
     options,
     list.split(/[, ]/).map((range) => rangeOf(call, range)),
   );
@@ -56,11 +55,10 @@ function rangeOf(call: ToolCall, text: string): Range {
 }
 
 /** The function returns undefined for a line that `-s` suppresses. */
-function selectorOf(call: ToolCall, options: Options, ranges: readonly Range[]): (line: string) => string | undefined {
+function selectorOf(options: Options, ranges: readonly Range[]): (line: string) => string | undefined {
   const covers = (first: number, last: number): boolean => ranges.some(([from, to]) => from <= first + 1 && last < to);
   const isChosen = (i: number): boolean => covers(i, i) !== options.has('complement');
-  const given = options.get('d') ?? '\t';
-  const delimiter = isLenient(call) ? given : (given[0] ?? '\0');
+  const delimiter = (options.get('d') ?? '\t') || '\0';
   const joiner = options.get('output-delimiter')?.replace(/^$/, '\0');
   if (options.has('f'))
     return (line) => {
@@ -75,5 +73,5 @@ function selectorOf(call: ToolCall, options: Options, ranges: readonly Range[]):
       '',
     );
   // GNU's `-c` counts bytes too.
-  return isLenient(call) ? select : (line) => selectBytes(line, select);
+  return (line) => selectBytes(line, select);
 }

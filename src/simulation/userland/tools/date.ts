@@ -1,6 +1,7 @@
 import { formatTime, parseTime } from '../../apimachinery/time.ts';
+import { refuses } from '../../contracts/leniency.ts';
 import { notSimulatedNote } from '../../contracts/support.ts';
-import { isLenient, refusalNote, refuse, reject } from './arguments.ts';
+import { refusalNote, refuse, reject } from './arguments.ts';
 import type { ToolCall } from './call.ts';
 import { parseDate } from './date-input.ts';
 import { type Options, optionsOf } from './options.ts';
@@ -27,7 +28,7 @@ export function dateLine(nowUs: number): string {
 export function date(call: ToolCall): number {
   const { words, out, err, world } = call;
   const { options, rest } = optionsOf(words, 'dsI?');
-  if (options.has('s') && !world.leniency?.ignoresCommandOptions) {
+  if (options.has('s') && refuses(world.leniency, 4)) {
     if (world.can('SYS_TIME')) err(`${notSimulatedNote('setting the clock', "the time doesn't change")}\n`);
     else err(`date: ${world.isGnu ? 'cannot' : "can't"} set date: Operation not permitted\n`);
     // BusyBox only warns.
@@ -35,14 +36,13 @@ export function date(call: ToolCall): number {
   }
   if (rest.length > 1) reject(call, `extra operand '${rest[1]}'`);
   if (rest[0]?.startsWith('+') === false) refuse(call, rest[0]);
-  const given = (isLenient(call) && !words.includes('-d') ? undefined : options.get('d')) ?? 'now';
+  const given = options.get('d') ?? 'now';
   const seconds = /^@(\d{1,11})$/.exec(given)?.[1];
   const nowUs = seconds === undefined ? parseDate(given, world.nowUs()) : (Number(seconds) - EPOCH_S) * 1_000_000;
-  if (Number.isNaN(nowUs) || (isLenient(call) && seconds === undefined && given !== 'now'))
-    return (err(`${refusalNote(`date -d '${given}'`)}\n`), 1);
+  if (Number.isNaN(nowUs)) return (err(`${refusalNote(`date -d '${given}'`)}\n`), 1);
   const zone = call.variables.get('TZ') ?? '';
   // BusyBox images have no time zone data, so they print UTC too.
-  if (world.isGnu && !/^((Etc\/)?(UTC|GMT)0?)?$/.test(zone) && !options.has('u') && !isLenient(call))
+  if (world.isGnu && !/^((Etc\/)?(UTC|GMT)0?)?$/.test(zone) && !options.has('u'))
     err(`${notSimulatedNote(`TZ=${zone}`, 'the time is in UTC')}\n`);
   const format = rest.find((word) => word.startsWith('+'))?.slice(1) ?? standardFormat(call, options);
   out(`${format === undefined ? dateLine(nowUs) : formatted(call, format, nowUs)}\n`);
@@ -59,10 +59,8 @@ const ISO_8601 = {
 const RFC_3339 = { date: '%F', seconds: '%F %T+00:00', ns: '%F %T.%N+00:00' };
 
 function standardFormat(call: ToolCall, options: Options): string | undefined {
-  if (isLenient(call) && call.words.some((word) => /^-u./.test(word))) return undefined;
   const [[option, precision] = []] = options.all('I', 'iso-8601', 'rfc-3339');
   if (precision === undefined) return options.has('R') ? '%a, %d %b %Y %T +0000' : undefined;
-  if (isLenient(call) && precision !== 'seconds') return '%F';
   const found = Object.entries(option === 'rfc-3339' ? RFC_3339 : ISO_8601).find(([name]) =>
     name.startsWith(precision),
   );
@@ -72,9 +70,7 @@ function standardFormat(call: ToolCall, options: Options): string | undefined {
 
 function formatted(call: ToolCall, format: string, nowUs: number): string {
   const parts = partsOf(nowUs, call.world.isGnu);
-  const codes = isLenient(call) ? /%(-?)([A-Za-z%])/g : /%([-_^#+:\dEO]*)([A-Za-z%])/g;
-  return format.replace(codes, (code, flag: string, letter: string) => {
-    if (isLenient(call) && 'BhjklPrxX'.includes(letter)) return code;
+  return format.replace(/%([-_^#+:\dEO]*)([A-Za-z%])/g, (code, flag: string, letter: string) => {
     const part = parts[letter];
     if (code === '%:z') return '+00:00';
     if (/^%[1-9]N$/.test(code)) return part.slice(0, Number(flag));

@@ -1,3 +1,4 @@
+import { refuses } from '../../contracts/leniency.ts';
 import type { ProgramIo, ProgramSpace } from '../../contracts/programs.ts';
 import { notSimulatedNote } from '../../contracts/support.ts';
 import { baseName, exists } from '../shell/world.ts';
@@ -55,7 +56,7 @@ export function reportSpace(call: ToolCall, { all, spaceAt }: Mounts, hasGnuLayo
   const title = options.has('h') ? 'Size' : options.has('m') ? '1M-blocks' : '1K-blocks';
   row('Filesystem', 'Type', [title, 'Used', isNarrow ? 'Avail' : 'Available'], 'Use% Mounted on');
   const isThere = (path: string): boolean => exists(files, path) || spaceAt(path).mountPoint === path;
-  const missing = world.leniency?.ignoresCommandOptions ? [] : rest.filter((name) => !isThere(call.path(name)));
+  const missing = rest.filter((name) => !isThere(call.path(name)));
   for (const name of missing)
     err(`df: ${name}: ${world.isGnu ? 'No such file or directory' : "can't find mount point"}\n`);
   const named = rest.filter((name) => !missing.includes(name)).map((name) => spaceAt(call.path(name)));
@@ -70,7 +71,7 @@ export function reportSpace(call: ToolCall, { all, spaceAt }: Mounts, hasGnuLayo
 export function mount({ words, out, err, io, world }: ContainerCall): number {
   const { options, rest } = optionsOf(words, 'to');
   const tool = baseName(words[0]);
-  if ((rest.length > 0 || tool === 'umount') && !world.leniency?.ignoresCommandOptions) {
+  if ((rest.length > 0 || tool === 'umount') && refuses(world.leniency, 4)) {
     if (world.can('SYS_ADMIN')) err(`${notSimulatedNote(`${tool} in a container`, 'declare a volume in the pod')}\n`);
     else if (world.isGnu) err(`${tool}: ${rest.at(-1)}: permission denied.\n`);
     else err(`${tool}: permission denied (are you root?)\n`);

@@ -1,3 +1,4 @@
+import { refuses } from '../../contracts/leniency.ts';
 import { kubeglassNote } from '../../contracts/support.ts';
 import { exists } from '../shell/world.ts';
 import { human, KIB } from './bytes.ts';
@@ -50,7 +51,7 @@ export function reportUsage(call: ToolCall, tree: UsageTree, readable: (bytes: n
   };
   let [total, code] = [0, 0];
   for (const name of rest.length > 0 ? rest : ['.']) {
-    if (tree.has(call.path(name)) || world.leniency?.ignoresCommandOptions) total += measure(name, 0);
+    if (tree.has(call.path(name)) || !refuses(world.leniency, 4)) total += measure(name, 0);
     else {
       err(`du: ${world.isGnu ? `cannot access '${name}'` : name}: No such file or directory\n`);
       code = 1;

@@ -1,5 +1,4 @@
-import { isLenient, reject } from './arguments.ts';
-import { bytesOf } from './bytes.ts';
+import { reject } from './arguments.ts';
 import type { ToolCall } from './call.ts';
 import { type Options, optionsOf } from './options.ts';
 
@@ -19,13 +18,13 @@ export function excerptOf(call: ToolCall): Excerpt {
   const { options, rest } = optionsOf(withModernCounts(call), 'ncs');
   const digit = [...options.keys()].find((name) => /[\d.]/.test(name));
   if (digit !== undefined) reject(call, `option used in invalid context -- ${digit}`);
-  const inBytes = isLenient(call) ? options.has('c') : options.last('c', 'n') === 'c';
+  const inBytes = options.last('c', 'n') === 'c';
   const text = options.get(inBytes ? 'c' : 'n') ?? options.get('lines') ?? '10';
   const [, sign, size] = /^\s*([-+]?)(.*)/s.exec(text)!;
-  const count = isLenient(call) ? (inBytes ? bytesOf : Number)(size) : sizeOf(size);
+  const count = sizeOf(size);
   if (Number.isNaN(count))
     reject(call, `invalid number ${call.world.isGnu ? `of ${inBytes ? 'bytes' : 'lines'}: ` : ''}'${text}'`);
-  const verbosity = isLenient(call) ? options.last('q') : options.last('q', 'v');
+  const verbosity = options.last('q', 'v');
   let headers = 0;
   const printHeader = (name: string): void => {
     if (verbosity === undefined ? rest.length < 2 : verbosity === 'q') return;
@@ -38,7 +37,6 @@ export function excerptOf(call: ToolCall): Excerpt {
 
 function withModernCounts(call: ToolCall): string[] {
   const { words } = call;
-  if (isLenient(call)) return words.map((word) => word.replace(/^-(\d+)$/, '-n$1'));
   const form = words[0].endsWith('tail') ? /^(?:-|(?=\+))(\+?\d+)([bcl]?)(f?)$/ : /^-(\d+)([bckml]?)([qv]*)$/;
   return words.flatMap((word, i) => {
     const [, count, unit, letters] = form.exec(word) ?? [];

@@ -151,8 +151,8 @@ class Tests {
   private delete(name: string, path: string): boolean {
     const { files, err } = this.call;
     if (!isDirectory(files, path) || files.linkOf?.(path) !== undefined) return files.remove(path);
-    if (name === '.' && !isLenient(this.call)) return true;
-    if (files.list(path)!.length === 0 || isLenient(this.call)) return (files.removeDirectory(path), true);
+    if (name === '.') return true;
+    if (files.list(path)!.length === 0) return (files.removeDirectory(path), true);
     err(`find: cannot delete '${name}': Directory not empty\n`);
     this.hasFailed = true;
     return false;
@@ -173,7 +173,6 @@ class Tests {
       case '-path':
         return (name) => matches(name, value);
       case '-type':
-        if (value.length > 1 && isLenient(this.call)) return () => false;
         return (_, path) => value.replace('f', '-').split(',').includes(statusOf(files, path).type);
       case '-user':
         return (_, path) => files.ownerOf(path).uid === idOf(world, 'passwd', value);
@@ -204,7 +203,7 @@ class Tests {
     if (this.at >= this.words.length) throw '-exec requires an argument';
     const command = this.words.slice(from, this.at++);
     const { call } = this;
-    if (this.words[this.at - 1] === '+' && !isLenient(call)) {
+    if (this.words[this.at - 1] === '+') {
       if (command.at(-1) !== '{}') throw "missing argument to `-exec'";
       const names: string[] = [];
       this.batches.push({ command: command.slice(0, -1), names });

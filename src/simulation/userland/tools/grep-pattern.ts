@@ -1,8 +1,8 @@
 import { compileRegExp, type SafeRegExp } from '../../apimachinery/regexp/safe-regexp.ts';
 import { bracketOf, literally } from '../shell/pattern.ts';
-import { isLenient, refuse, reject } from './arguments.ts';
+import { refuse, reject } from './arguments.ts';
 import type { ToolCall } from './call.ts';
-import { expressionOf, gnuExpressionOf } from './expression.ts';
+import { gnuExpressionOf } from './expression.ts';
 import type { Options } from './options.ts';
 
 /** The name of the group that holds the part of a match after `\K`. */
@@ -19,18 +19,16 @@ export function matcherOf(call: ToolCall, patterns: readonly string[], options: 
     refuse(call, 'with a back-reference after the first pattern');
   let source = sources.length < 2 ? (sources[0] ?? '[]') : `(?:${sources.join(')|(?:')})`;
   // `\b` runs in linear time, but it only fits a pattern that starts and ends with a word character.
-  const isWord = isLenient(call) || patterns.every((pattern) => /^\w([\w ./-]*\w)?$/.test(pattern));
+  const isWord = patterns.every((pattern) => /^\w([\w ./-]*\w)?$/.test(pattern));
   if (options.has('x')) source = `^(?:${source})$`;
   else if (options.has('w')) source = isWord ? `\\b(?:${source})\\b` : `(?<!\\w)(?:${source})(?!\\w)`;
   const ignoresCase =
     options.last('i', 'y', 'no-ignore-case')?.length === 1 || (mode === 'P' && patterns[0]?.startsWith('(?i)'));
-  return compileRegExp(source, ignoresCase, mode !== 'P' && !isLenient(call) && /[|?]/.test(source));
+  return compileRegExp(source, ignoresCase, mode !== 'P' && /[|?]/.test(source));
 }
 
 function sourceOf(call: ToolCall, pattern: string, mode: string): string | undefined {
   if (mode === 'F') return literally(pattern);
-  if (isLenient(call))
-    return mode === 'P' && /\\[ADEKQZdhpz]/.test(pattern) ? undefined : expressionOf(pattern, mode !== 'G')?.source;
   if (/^\[:\w+:\]/.test(pattern) && call.world.isGnu)
     reject(call, 'character class syntax is [[:space:]], not [:space:]');
   return mode === 'P' ? perlSource(call, pattern) : gnuExpressionOf(pattern, mode === 'E')?.source;

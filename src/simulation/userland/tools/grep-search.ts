@@ -1,7 +1,7 @@
 import { splitBytes } from '../../apimachinery/binary.ts';
 import type { RegExpMatch, SafeRegExp } from '../../apimachinery/regexp/safe-regexp.ts';
 import { withoutEnd } from '../shell/streams.ts';
-import { countOf, isLenient, refuse } from './arguments.ts';
+import { countOf, refuse } from './arguments.ts';
 import type { ToolCall } from './call.ts';
 import { KEPT_GROUP } from './grep-pattern.ts';
 import type { Options } from './options.ts';
@@ -36,8 +36,8 @@ export function settingsOf(call: ToolCall, options: Options, matcher: SafeRegExp
   const maxCount = countOf(call, options.get('m'), 'invalid max count', -Infinity) ?? -1;
   const color = options.get('color') ?? '';
   if (!/^(|always|never|auto)$/.test(color)) refuse(call, `--color=${color}`);
-  const hasGroups = isLenient(call) ? context('A') + context('B') > 0 : options.last('A', 'B', 'C') !== undefined;
-  const isText = options.has('a') || isLenient(call) || !call.world.isGnu;
+  const hasGroups = options.last('A', 'B', 'C') !== undefined;
+  const isText = options.has('a') || !call.world.isGnu;
   return {
     options,
     matcher,
@@ -47,8 +47,7 @@ export function settingsOf(call: ToolCall, options: Options, matcher: SafeRegExp
     linesAfter: context('A'),
     separator: hasGroups && !options.has('no-group-separator') ? (options.get('group-separator') ?? '--') : undefined,
     binary: isText ? 'text' : options.has('I') ? 'without-match' : (options.get('binary-files') ?? 'binary'),
-    paint: (code, text) =>
-      color === 'always' && text !== '' && !isLenient(call) ? `\x1b[${code}m\x1b[K${text}\x1b[m\x1b[K` : text,
+    paint: (code, text) => (color === 'always' && text !== '' ? `\x1b[${code}m\x1b[K${text}\x1b[m\x1b[K` : text),
   };
 }
 
@@ -73,13 +72,13 @@ export class Search {
     this.settings = settings;
     this.name = name;
     this.isNamed = isNamed;
-    if (followsMatches && !isLenient(call)) this.shown = -1;
+    if (followsMatches) this.shown = -1;
   }
 
   /** Whether further input can no longer change the result. */
   get isOver(): boolean {
     if (this.isAbandoned || (this.count > 0 && this.settings.summary === 'q')) return true;
-    return this.count >= this.settings.maxCount && (this.afterLeft === 0 || isLenient(this.call));
+    return this.count >= this.settings.maxCount && this.afterLeft === 0;
   }
 
   take(text: string): void {
@@ -129,7 +128,7 @@ export class Search {
     for (const match of mark === ':' ? matcher.matchAll(text) : []) {
       const kept = this.keptPart(match);
       const start = offset + match.index + match.text.length - kept.length;
-      if (kept !== '' || isLenient(this.call)) out(`${prefix}${field('b', start)}${paint(COLORS.match, kept)}\n`);
+      if (kept !== '') out(`${prefix}${field('b', start)}${paint(COLORS.match, kept)}\n`);
     }
   }
 

@@ -1,7 +1,7 @@
 import type { Process } from '../../engine/index.ts';
 import { matches } from '../shell/pattern.ts';
 import { baseName, isDirectory } from '../shell/world.ts';
-import { isLenient, reject } from './arguments.ts';
+import { reject } from './arguments.ts';
 import type { ToolCall } from './call.ts';
 import { matcherOf } from './grep-pattern.ts';
 import { Search, settingsOf } from './grep-search.ts';
@@ -34,7 +34,7 @@ export function* grep(call: ToolCall): Process<number> {
   const files = filesOf(call, options, given);
   if (files.length === 0) return 1;
   const { inputs, failed } = sources(options.has('s') ? quiet(call) : call, files);
-  const namesAll = options.last('r', 'R') !== undefined && (files[0] !== given[0] || isLenient(call));
+  const namesAll = options.last('r', 'R') !== undefined && files[0] !== given[0];
   const isNamed = (options.last('H', 'h') ?? (given.length > 1 || namesAll ? 'H' : 'h')) === 'H';
   let found = false;
   for (const { name, input } of inputs) {
@@ -68,7 +68,7 @@ function filesOf(call: ToolCall, options: Options, given: readonly string[]): st
       return left < 0 ? [] : visit(`${name.replace(/\/$/, '')}/${one}`, left);
     });
   };
-  const links = options.has('R') && !isLenient(call) ? MAX_LINKS : 0;
+  const links = options.has('R') ? MAX_LINKS : 0;
   if (given.length > 0) return given.flatMap((name) => visit(name, links));
-  return isDeep ? visit('.', links).map((name) => (isLenient(call) ? name : name.slice(2))) : ['-'];
+  return isDeep ? visit('.', links).map((name) => name.slice(2)) : ['-'];
 }

@@ -1,7 +1,6 @@
 import { splitBytes } from '../../apimachinery/binary.ts';
 import type { Process } from '../../engine/index.ts';
 import { type Input, readAll } from '../shell/streams.ts';
-import { isLenient } from './arguments.ts';
 import { selectBytes } from './bytes.ts';
 import type { ToolCall } from './call.ts';
 import { excerptOf, splitLines } from './excerpt.ts';
@@ -27,8 +26,8 @@ export function* head(call: ToolCall): Process<number> {
 function* firstBytes(call: ToolCall, input: Input, count: number): Process<void> {
   if (count > 0 && (yield* copyInBulk(call.shell, input, call.out, count))) return;
   for (let left = count, line; left > 0 && (line = yield* input.line()) !== undefined;) {
-    call.out(isLenient(call) ? line.slice(0, left) : selectBytes(line, (bytes) => bytes.slice(0, left)));
-    left -= (isLenient(call) ? line : splitBytes(line)).length;
+    call.out(selectBytes(line, (bytes) => bytes.slice(0, left)));
+    left -= splitBytes(line).length;
     if (call.out.room) yield* call.out.room();
   }
 }

@@ -1,3 +1,4 @@
+import { refuses } from '../../contracts/leniency.ts';
 import { notSimulatedNote } from '../../contracts/support.ts';
 import type { ToolCall } from './call.ts';
 import { optionsOf } from './options.ts';
@@ -6,7 +7,7 @@ import { optionsOf } from './options.ts';
 export function hostname(call: ToolCall, ip?: string): number {
   const { words, out, files, world } = call;
   const { options, rest } = optionsOf(words);
-  if (rest.length > 0 && !world.leniency?.ignoresCommandOptions) return rename(call);
+  if (rest.length > 0 && refuses(world.leniency, 4)) return rename(call);
   const [address = '127.0.1.1', full = world.hostname] =
     (files.read('/etc/hosts') ?? '')
       .split('\n')

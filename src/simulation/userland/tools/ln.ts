@@ -27,7 +27,7 @@ function link(call: ToolCall, target: string, path: string, options: ReadonlyMap
   const isThere = exists(files, path) || files.linkOf?.(path) !== undefined;
   if (isThere && !options.has('f')) return 'File exists';
   if (!isDirectory(files, parentOf(path))) return 'No such file or directory';
-  if (isSymbolic && files.link && !world.leniency?.ignoresFileModes && !target.startsWith('/dev/')) {
+  if (isSymbolic && files.link && !world.leniency?.ignoresPermissions && !target.startsWith('/dev/')) {
     const problem = isThere && !files.remove(path) ? 'File exists' : files.link(path, target);
     if (problem !== 'Operation not supported') return problem;
   }

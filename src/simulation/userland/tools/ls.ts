@@ -3,7 +3,6 @@ import { compareStrings } from '../../apimachinery/equality.ts';
 import { notSimulatedNote } from '../../contracts/support.ts';
 import { exists, isDirectory, normal } from '../shell/world.ts';
 import { nameOf } from './accounts.ts';
-import { isLenient } from './arguments.ts';
 import type { ToolCall } from './call.ts';
 import { human } from './bytes.ts';
 import { monthName } from './date.ts';
@@ -71,8 +70,7 @@ function show(call: ToolCall, names: readonly string[], folder: string, options:
   if (options.has('t')) sorted.sort((a, b) => world.changedAtUs(pathOf(b)) - world.changedAtUs(pathOf(a)));
   if (options.has('r')) sorted.reverse();
   const mark = (name: string): string => {
-    if (!options.has('F') || isLenient(call))
-      return (options.has('F') || options.has('p')) && isDirectory(files, pathOf(name)) ? `${name}/` : name;
+    if (!options.has('F')) return options.has('p') && isDirectory(files, pathOf(name)) ? `${name}/` : name;
     const { type, mode } = statusOf(files, pathOf(name), options.has('L'));
     if (type === 'l') return options.has('l') ? name : `${name}@`;
     return name + (type === 'd' ? '/' : mode & 0o111 ? '*' : '');

@@ -37,10 +37,10 @@ const hasBusybox = (image: string): boolean => /busybox|alpine|(^|\/)(curl|bash)
 
 /** Runs BusyBox's nslookup in an image that's based on it, unless a package has installed BIND's. */
 export function nslookup(call: ContainerCall): ProgramMain {
-  const { image, leniency } = call.io.spec;
+  const { image } = call.io.spec;
   const isBind = !hasBusybox(image) || call.io.files.read('/usr/bin/nslookup') === BINARY;
-  if (hasBindTools(image) || (isBind && !leniency?.usesBusyboxNslookup)) return bindNslookup(call);
-  const isOld = isOldBusybox(image) || (image.includes('busyboxplus') && !leniency?.usesBusyboxNslookup);
+  if (hasBindTools(image) || isBind) return bindNslookup(call);
+  const isOld = isOldBusybox(image) || image.includes('busyboxplus');
   return isOld ? oldNslookup(call) : newNslookup(call);
 }
 

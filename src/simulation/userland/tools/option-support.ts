@@ -6,8 +6,8 @@ export interface OptionSpec {
   /** Such as `-n` and `--lines`. The first name is the one that the command's code reads. */
   readonly names: readonly string[];
   readonly value: 'none' | 'required' | 'optional';
-  /** How a session with `misreadsToolArguments` treats it, if that's different. */
-  readonly earlier: 'refused' | 'ignored' | undefined;
+  /** Sessions before revision 6 ignore it. */
+  readonly wasIgnored: boolean;
 }
 
 export interface CommandOptions {
@@ -18,11 +18,11 @@ export interface CommandOptions {
 
 const specOf = (text: string): OptionSpec => ({
   names: text
-    .replace(/^[-+]|[:?]$/g, '')
+    .replace(/^-|[:?]$/g, '')
     .split(',')
     .map((name) => (name.length === 1 ? `-${name}` : `--${name}`)),
   value: text.endsWith(':') ? 'required' : text.endsWith('?') ? 'optional' : 'none',
-  earlier: text.startsWith('+') ? 'refused' : text.startsWith('-') ? 'ignored' : undefined,
+  wasIgnored: text.startsWith('-'),
 });
 
 const rows = optionTable

@@ -1,9 +1,8 @@
 /**
  * The options of the Linux commands. A row has five cells: the commands, and their options that are implemented, that
  * need no implementation, that are ignored with a note, and that stop the command. Commas separate an option's names.
- * A colon marks a required value, and a question mark an optional one. An indented line continues a row. With
- * `misreadsToolArguments`, an option marked `+` stops the command, and one marked `-` is ignored. Source: the
- * `--help` of the commands in Debian 12, and BusyBox's.
+ * A colon marks a required value, and a question mark an optional one. An indented line continues a row. Sessions
+ * before revision 6 ignore an option that is marked `-`. Source: the `--help` of the commands in Debian 12, and BusyBox's.
  */
 export const optionTable = `
 base64 | d,decode w,wrap: i,ignore-garbage | | |
@@ -17,9 +16,9 @@ cp | a,archive R,r,recursive p t,target-directory: v,verbose n,no-clobber i,inte
     L,dereference H x,one-file-system remove-destination | u,update preserve? no-preserve: | attributes-only backup? b
     copy-contents l,link parents reflink? sparse: strip-trailing-slashes s,symbolic-link S,suffix:
     T,no-target-directory Z context?
-cut | b,bytes: c,characters: d,delimiter: f,fields: s,only-delimited +complement +output-delimiter: | n | |
+cut | b,bytes: c,characters: d,delimiter: f,fields: s,only-delimited complement output-delimiter: | n | |
     z,zero-terminated
-date | d,date: I,iso-8601? R,rfc-email s,set: +rfc-3339: u,utc,universal | | | debug f,file: resolution r,reference:
+date | d,date: I,iso-8601? R,rfc-email s,set: rfc-3339: u,utc,universal | | | debug f,file: resolution r,reference:
 df | h,human-readable k m T,print-type | a,all l,local P,portability v sync no-sync | H,si | B,block-size: i,inodes
     output? total t,type: x,exclude-type:
 diff | q,brief u,unified | a,text d,minimal color? | normal c C: context? U: y,side-by-side | s,report-identical-files
@@ -43,7 +42,7 @@ grep egrep fgrep | E,extended-regexp F,fixed-strings G,basic-regexp P,perl-regex
     w,word-regexp x,line-regexp s,no-messages v,invert-match m,max-count: n,line-number H,with-filename h,no-filename
     o,only-matching q,quiet,silent r,recursive R,dereference-recursive L,files-without-match l,files-with-matches
     c,count A,after-context: B,before-context: C,context: y a,text I color,colour? binary-files: no-ignore-case
-    +b,byte-offset +label: +include: +exclude: +exclude-dir: +Z,null +group-separator: +no-group-separator |
+    b,byte-offset label: include: exclude: exclude-dir: Z,null group-separator: no-group-separator |
     line-buffered U,binary | | z,null-data d,directories: D,devices: exclude-from: T,initial-tab V
 gzip gunzip zcat | c,stdout d,decompress k,keep t,test | f,force n,no-name N,name q,quiet 1,fast 2 3 4 5 6 7 8 9,best |
     v,verbose | l,list L,license r,recursive rsyncable S,suffix: synchronous
@@ -91,12 +90,12 @@ rev | | | | 0,zero
 rm | f,force r,R,recursive v,verbose | preserve-root? no-preserve-root one-file-system | i I interactive? | d,dir
 rmdir | | | v,verbose | ignore-fail-on-non-empty p,parents
 route | | n 4 | e v | A: 6
-sed | n,quiet,silent e,expression: f,file: E,r,regexp-extended i,in-place? +l,line-length: +s,separate +z,null-data |
+sed | n,quiet,silent e,expression: f,file: E,r,regexp-extended i,in-place? l,line-length: s,separate z,null-data |
     u,unbuffered follow-symlinks | | debug -posix sandbox b,binary
 seq | s,separator: w,equal-width | | | f,format:
 sort | b,ignore-leading-blanks f,ignore-case g,general-numeric-sort h,human-numeric-sort n,numeric-sort r,reverse
-    V,version-sort k,key: o,output: s,stable t,field-separator: u,unique +d,dictionary-order +i,ignore-nonprinting
-    +M,month-sort +c,check +C +sort: | S,buffer-size: T,temporary-directory: parallel: | | R,random-sort random-source:
+    V,version-sort k,key: o,output: s,stable t,field-separator: u,unique d,dictionary-order i,ignore-nonprinting
+    M,month-sort c,check C sort: | S,buffer-size: T,temporary-directory: parallel: | | R,random-sort random-source:
     batch-size: compress-program: debug files0-from: m,merge z,zero-terminated
 ss | n,numeric a,all l,listening p,processes t,tcp u,udp H,no-header | 4,ipv4 O,oneline | o,options e,extended
     m,memory i,info r,resolve | T,threads tipcinfo s,summary tos cgroup b,bpf E,events Z,context z,contexts 6,ipv6
@@ -110,15 +109,15 @@ tee | a,append | i,ignore-interrupts p | | output-error?
 timeout | | foreground k,kill-after: | s,signal: v,verbose preserve-status | t:
 top | | b n: c w? | d: m H o: 1 i | p: u:
 touch | c,no-create | f h,no-dereference a m | d,date: r,reference: t: | time:
-tr | c,C,complement d,delete s,squeeze-repeats +t,truncate-set1 | | |
+tr | c,C,complement d,delete s,squeeze-repeats t,truncate-set1 | | |
 uname | a,all s,kernel-name n,nodename r,kernel-release v,kernel-version m,machine o,operating-system | | |
     p,processor i,hardware-platform
-uniq | c,count d,repeated i,ignore-case u,unique +D +f,skip-fields: +s,skip-chars: +w,check-chars: | | | all-repeated?
+uniq | c,count d,repeated i,ignore-case u,unique D f,skip-fields: s,skip-chars: w,check-chars: | | | all-repeated?
     group? z,zero-terminated
 uptime | | | p,pretty | s,since
 watch | n,interval: t,no-title | c,color x,exec p,precise w,no-wrap b,beep | d,differences | e,errexit g,chgexit
     q,equexit:
 wc | c,bytes m,chars l,lines L,max-line-length w,words | | | files0-from:
 which | | | a,all | s
-xargs | 0,null I: L: n,max-args: r,no-run-if-empty t,verbose +a,arg-file: +d,delimiter: +i,replace? l,max-lines? |
+xargs | 0,null I: L: n,max-args: r,no-run-if-empty t,verbose a,arg-file: d,delimiter: i,replace? l,max-lines? |
     x,exit | P,max-procs: | -s,max-chars: E: e,eof? o,open-tty p,interactive process-slot-var: show-limits`;

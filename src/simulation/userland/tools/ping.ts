@@ -25,8 +25,7 @@ function* pingUntil({ words, out, err, io }: ContainerCall, isInterrupted: () =>
   const ip = yield* resolve(io, name);
   if (ip === undefined) return (err(`ping: bad address '${name}'\n`), 1);
   out(`PING ${name} (${ip}): 56 data bytes\n`);
-  if (!io.identity().bounding.has('NET_RAW') && !io.spec.leniency?.ignoresCapabilities)
-    return (err('ping: permission denied (are you root?)\n'), 1);
+  if (!io.identity().bounding.has('NET_RAW')) return (err('ping: permission denied (are you root?)\n'), 1);
   const count = Number(options.get('c') ?? Infinity);
   const waitUs = Number(options.get('W') ?? '1') * SECOND_US;
   const times: number[] = [];

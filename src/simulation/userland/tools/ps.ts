@@ -1,4 +1,5 @@
 import { formatTime } from '../../apimachinery/time.ts';
+import { refuses } from '../../contracts/leniency.ts';
 import { baseName, type ProcessLine } from '../shell/world.ts';
 import { KIB } from './bytes.ts';
 import type { ToolCall } from './call.ts';
@@ -77,7 +78,7 @@ export function ps({ words, out, err, world }: Pick<ToolCall, 'words' | 'out' | 
   const { options, rest } = optionsOf(dashed, 'opC', ['sort']);
   const unknown =
     [...options.keys()].find((name) => !OPTIONS.includes(name)) ?? rest.find((word) => !/^\d+$/.test(word));
-  const isLenient = world.leniency?.ignoresToolOptions;
+  const isLenient = !refuses(world.leniency, 3);
   if (unknown !== undefined && !isLenient)
     return fail(`the option "${unknown}"`, 'aux, -ef, -o, -p, -C, --sort and --no-headers');
   const fields = formatOf(dashed, options).split(',');

@@ -19,7 +19,7 @@ export function rm(call: ToolCall): number {
     const entries = isLink ? undefined : files.list(path);
     if (!isLink && !exists(files, path)) return options.has('f') || fail(name, 'No such file or directory');
     if (entries && (!isDeep || path === '/')) return fail(name, 'Is a directory');
-    const isGuarded = files.denial !== undefined && !world.leniency?.ignoresFileModes;
+    const isGuarded = files.denial !== undefined && !world.leniency?.ignoresPermissions;
     if (isGuarded && entries?.map((entry) => remove(`${name}/${entry}`)).includes(false)) return false;
     const problem = files.denial?.(parentOf(path), 'w');
     if (entries && isGuarded && problem !== undefined) return fail(name, problem);
@@ -41,7 +41,7 @@ export function rmdir(call: ToolCall): number {
   for (const name of optionsOf(words).rest) {
     const path = call.path(name);
     const inside = files.list(path);
-    const denied = world.leniency?.ignoresFileModes ? undefined : files.denial?.(parentOf(path), 'w');
+    const denied = world.leniency?.ignoresPermissions ? undefined : files.denial?.(parentOf(path), 'w');
     if (inside?.length === 0 && denied === undefined) {
       files.removeDirectory(path);
       continue;

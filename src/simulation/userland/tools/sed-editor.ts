@@ -3,7 +3,7 @@ import { LimitError } from '../../apimachinery/limit-error.ts';
 import type { RegExpMatch, SafeRegExp } from '../../apimachinery/regexp/safe-regexp.ts';
 import type { Process } from '../../engine/index.ts';
 import { type Input, readAll } from '../shell/streams.ts';
-import { isLenient, reject, writeTo } from './arguments.ts';
+import { reject, writeTo } from './arguments.ts';
 import type { ToolCall } from './call.ts';
 import { SedInput } from './sed-input.ts';
 import { listing, replacementText } from './sed-replacement.ts';
@@ -57,22 +57,20 @@ export class Editor {
     this.call = call;
     this.script = script;
     this.settings = settings;
-    if (!isLenient(call)) for (const { file } of script.commands) this.write(file, '', false);
+    for (const { file } of script.commands) this.write(file, '', false);
   }
 
   /** Edits files as one stream, whose lines are numbered from 1. */
   *run(inputs: readonly Source[], sink: (text: string) => void): Process<void> {
     const { commands } = this.script;
-    const looksAhead =
-      isLenient(this.call) || commands.some(({ from, to }) => from?.kind === 'last' || to?.kind === 'last');
+    const looksAhead = commands.some(({ from, to }) => from?.kind === 'last' || to?.kind === 'last');
     this.input = new SedInput(inputs, this.settings.terminator, looksAhead);
     this.owesTerminator &&= sink === this.sink;
     [this.sink, this.number, this.held] = [sink, 0, ''];
     this.ranges.clear();
     this.startedRanges.clear();
     // `0,/regex/` is active before the first line.
-    for (const one of isLenient(this.call) ? [] : commands)
-      if (one.from?.kind === 'line' && one.from.number === 0) this.startRange(one, Infinity);
+    for (const one of commands) if (one.from?.kind === 'line' && one.from.number === 0) this.startRange(one, Infinity);
     while (yield* this.next()) {
       const end = yield* this.cycle();
       if (end === 'quit silently') return;
@@ -101,7 +99,7 @@ export class Editor {
   }
 
   private print(): void {
-    const isTerminated = this.input.isTerminated || isLenient(this.call);
+    const isTerminated = this.input.isTerminated;
     this.out(isTerminated ? this.space + this.settings.terminator : this.space);
     this.owesTerminator = !isTerminated;
   }
@@ -118,7 +116,7 @@ export class Editor {
 
   /** `r` appends a file, and `R` its next line. Neither minds a missing file. */
   private *appendFile({ name, text: file }: SedCommand): Process<void> {
-    const isStdin = file === '/dev/stdin' && !isLenient(this.call);
+    const isStdin = file === '/dev/stdin';
     const input = isStdin ? this.call.input : (name === 'R' && this.opened.get(file)) || open(this.call, file);
     if (name === 'R') this.opened.set(file, input);
     if (typeof input !== 'string') this.appended.push((yield* name === 'R' ? input.line() : readAll(input)) ?? '');
@@ -142,7 +140,7 @@ export class Editor {
         continue;
       }
       if (name === 's') changed = this.substitute(command.change!, command.file) || changed;
-      else if (name === 'T' && changed) changed = isLenient(this.call);
+      else if (name === 'T' && changed) changed = false;
       else if (name === 'r' || name === 'R') yield* this.appendFile(command);
       else if (name === 'b' || (name === 't' && changed) || name === 'T') {
         if (name === 't') changed = false;
@@ -153,7 +151,7 @@ export class Editor {
         if (name === 'n' && !isQuiet) this.print();
         if (!(yield* this.next(name === 'N' ? this.space + terminator : ''))) return name === 'N' ? 'end' : 'delete';
       } else if (name === 'q' || name === 'Q') {
-        if (!isLenient(this.call)) this.exitCode = Number(text) & 255;
+        this.exitCode = Number(text) & 255;
         return name === 'q' ? 'quit' : 'quit silently';
       } else if (name === 'd') return 'delete';
       else if (name === 'c') {
@@ -217,7 +215,7 @@ export class Editor {
     let [addedLength, ordinal, lastEnd] = [0, 0, -1];
     const replacement = ({ text, groups, index }: RegExpMatch): string => {
       // An empty match right after another match doesn't count.
-      if (text === '' && index === lastEnd && !isLenient(this.call)) return text;
+      if (text === '' && index === lastEnd) return text;
       lastEnd = index + text.length;
       if (++ordinal < first || (changed && !all)) return text;
       changed = true;
@@ -238,11 +236,11 @@ export class Editor {
     const end = this.ranges.get(command);
     if (end !== undefined) {
       if (this.number >= end || this.fits(to)) this.ranges.delete(command);
-      return this.number <= end || (to.kind !== 'line' && !isLenient(this.call));
+      return this.number <= end || to.kind !== 'line';
     }
     // A range also starts if the script skipped its first line.
     const isLate = from.kind === 'line' && from.number < this.number && !this.startedRanges.has(command);
-    if (!this.fits(from) && (!isLate || isLenient(this.call) || this.endOf(to) < this.number)) return false;
+    if (!this.fits(from) && (!isLate || this.endOf(to) < this.number)) return false;
     this.startRange(command, this.endOf(to));
     return true;
   }
@@ -257,7 +255,7 @@ export class Editor {
     if (to.kind === 'line') return to.number;
     if (to.kind === 'more') return this.number + to.count;
     if (to.kind === 'multiple') return (Math.floor(this.number / to.count) + 1) * to.count || this.number;
-    return to.kind !== 'pattern' && !isLenient(this.call) && this.fits(to) ? this.number : Infinity;
+    return to.kind !== 'pattern' && this.fits(to) ? this.number : Infinity;
   }
 
   private fits(address: Address): boolean {

@@ -2,7 +2,7 @@ import type { SafeRegExp } from '../../apimachinery/regexp/safe-regexp.ts';
 import { parseRegExp } from '../../apimachinery/regexp/syntax.ts';
 import { isLenient, refuse, reject } from './arguments.ts';
 import type { ToolCall } from './call.ts';
-import { expressionOf, gnuExpressionOf } from './expression.ts';
+import { gnuExpressionOf } from './expression.ts';
 import { characterOf, ESCAPE, type ReplacementPart } from './sed-replacement.ts';
 
 /** Which lines a command is for. */
@@ -98,7 +98,6 @@ export class SedScript {
     }
     if (to && 'qQ'.includes(name)) this.reject('command only uses one address');
     if ('ev'.includes(name)) refuse(this.call, `with the ${name} command`);
-    if ('FRWz'.includes(name) && isLenient(this.call)) throw `unsupported command ${name}`;
     const common = { name, isNot, text: '', ...(from ? { from } : {}), ...(to ? { to } : {}) };
     this.commands.push({ ...common, ...this.argumentsOf(name) });
   }
@@ -162,13 +161,13 @@ export class SedScript {
 
   /** Reads an escape, starting at its backslash. */
   private escape(): string {
-    const text = this.text.slice(this.at, this.at + (isLenient(this.call) ? 2 : 5)).match(ESCAPE)?.[0] ?? '\\';
+    const text = this.text.slice(this.at, this.at + 5).match(ESCAPE)?.[0] ?? '\\';
     this.at += text.length;
     return text;
   }
 
   private unescaped(escape: string): string {
-    return (isLenient(this.call) && !/[nt]/.test(escape) ? undefined : characterOf(escape)) ?? escape.slice(1);
+    return characterOf(escape) ?? escape.slice(1);
   }
 
   /** `a text`, and `a\` with the text after it or in the next lines. Spaces after the backslash are kept. */
@@ -177,7 +176,7 @@ export class SedScript {
     if (this.at >= this.text.length) this.reject("expected \\ after `a', `c' or `i'");
     if (this.text[this.at] === '\\') {
       // `$a\` only adds a missing newline.
-      if (++this.at === this.text.length && !isLenient(this.call)) return '';
+      if (++this.at === this.text.length) return '';
       if (this.trimsText) this.skip(/[ \t]/);
       if (this.text[this.at] === '\n') this.at++;
     }
@@ -200,23 +199,20 @@ export class SedScript {
     const character = this.text[this.at];
     if (character === '$') return (this.at++, { kind: 'last' });
     if (character === '+') return (this.at++, { kind: 'more', count: Number(this.until(/\D/)) });
-    if (character === '~' && !isLenient(this.call))
-      return (this.at++, { kind: 'multiple', count: Number(this.until(/\D/)) });
+    if (character === '~') return (this.at++, { kind: 'multiple', count: Number(this.until(/\D/)) });
     if (character !== '/' && character !== '\\') return undefined;
     if (character === '\\') this.at++;
     const pattern = this.delimited(this.text[this.at++]);
     return {
       kind: 'pattern',
-      expression: this.expression(pattern, this.until(isLenient(this.call) ? /[^I]/ : /[^IM]/)),
+      expression: this.expression(pattern, this.until(/[^IM]/)),
     };
   }
 
   private expression(pattern: string, flags: string): SafeRegExp | undefined {
     if (pattern === '') return undefined;
     const decoded = pattern.replace(ESCAPE, (escape) => characterOf(escape) ?? escape);
-    const expression = isLenient(this.call)
-      ? expressionOf(pattern, this.isExtended, /i/i.test(flags))
-      : gnuExpressionOf(decoded, this.isExtended, /i/i.test(flags), /m/i.test(flags));
+    const expression = gnuExpressionOf(decoded, this.isExtended, /i/i.test(flags), /m/i.test(flags));
     if (!expression) throw 'bad regex';
     return expression;
   }
@@ -247,9 +243,9 @@ export class SedScript {
     const delimiter = this.text[this.at++];
     const pattern = this.delimited(delimiter);
     const parts = this.replacement(delimiter);
-    const flags = this.until(isLenient(this.call) ? /[\s;}]/ : /[\n;}#w]/);
+    const flags = this.until(/[\n;}#w]/);
     if (flags.includes('e')) refuse(this.call, 's///e');
-    if ((isLenient(this.call) ? /[^gpiI\d]/ : /[^gpiImM\d\s]/).test(flags)) throw 'unknown option to s';
+    if (/[^gpiImM\d\s]/.test(flags)) throw 'unknown option to s';
     if (/([gp]).*\1|\d\D+\d/.test(flags)) this.reject("multiple options of one kind to `s' command");
     const first = Number(/\d+/.exec(flags)?.[0] ?? 1);
     if (first === 0) this.reject("number option to `s' command may not be zero");
@@ -267,7 +263,7 @@ export class SedScript {
       if (this.at >= this.text.length) throw 'unterminated s';
       const token = this.text[this.at] === '\\' ? this.escape() : this.text[this.at++];
       if (/^(&|\\\d)$/.test(token)) parts.push(Number(token.slice(1)));
-      else if (/^\\[ULEul]$/.test(token) && !isLenient(this.call)) parts.push({ conversion: token[1] });
+      else if (/^\\[ULEul]$/.test(token)) parts.push({ conversion: token[1] });
       else {
         const before = typeof parts.at(-1) === 'string' ? (parts.pop() as string) : '';
         parts.push(before + (token.length > 1 ? this.unescaped(token) : token));

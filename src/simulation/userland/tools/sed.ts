@@ -1,6 +1,6 @@
 import type { Process } from '../../engine/index.ts';
 import { readAll, withoutEnd } from '../shell/streams.ts';
-import { countOf, isLenient, reject, usesOf } from './arguments.ts';
+import { countOf, reject } from './arguments.ts';
 import type { ToolCall } from './call.ts';
 import { type Options, optionsOf } from './options.ts';
 import { Editor } from './sed-editor.ts';
@@ -27,7 +27,7 @@ export function* sed(call: ToolCall): Process<number> {
     return 1;
   }
   const editor = new Editor(call, script, {
-    isQuiet: options.has('n') || (text.startsWith('#n\n') && !isLenient(call)),
+    isQuiet: options.has('n') || text.startsWith('#n\n'),
     terminator: options.has('z') ? '\0' : '\n',
     width: countOf(call, options.get('l'), 'invalid line length: %s') ?? 70,
   });
@@ -39,14 +39,14 @@ export function* sed(call: ToolCall): Process<number> {
     else if (!(yield* editInPlace(call, editor, group[0], suffix))) return world.isGnu ? 4 : 1;
     if (editor.exitCode !== undefined) break;
   }
-  return failed ? (world.isGnu && !isLenient(call) ? 2 : 1) : (editor.exitCode ?? 0);
+  return failed ? (world.isGnu ? 2 : 1) : (editor.exitCode ?? 0);
 }
 
 /** The scripts of `-e` and `-f`, in order. */
 function* scriptsOf(call: ToolCall, options: Options): Process<string[]> {
   const scripts: string[] = [];
-  for (const [option, value] of usesOf(call, options, 'ef')) {
-    const input = option === 'e' ? undefined : value === '-' && !isLenient(call) ? call.input : open(call, value);
+  for (const [option, value] of options.all('e', 'f')) {
+    const input = option === 'e' ? undefined : value === '-' ? call.input : open(call, value);
     if (typeof input === 'string') reject(call, `couldn't open file ${value}: ${input}`, 4);
     scripts.push(input === undefined ? value : typeof input === 'string' ? '' : withoutEnd(yield* readAll(input)));
   }
@@ -62,9 +62,9 @@ function* editInPlace(call: ToolCall, editor: Editor, source: Source, suffix: st
   const original = files.read(path) ?? '';
   const backup = call.path(suffix.includes('*') ? suffix.split('*').join(source.name) : source.name + suffix);
   const backupProblem = suffix === '' ? undefined : files.write(backup, original, false);
-  const problem = (isLenient(call) ? undefined : backupProblem) ?? files.write(path, changed, false);
+  const problem = backupProblem ?? files.write(path, changed, false);
   if (problem === undefined) return true;
-  if (files.read(path) !== original && !isLenient(call)) void files.write(path, original, false);
+  if (files.read(path) !== original) void files.write(path, original, false);
   const opening = world.isGnu
     ? `couldn't open temporary file ${path.replace(/[^/]*$/, 'sedXXXXXX')}`
     : `can't create temp file '${source.name}XXXXXX'`;

@@ -1,4 +1,4 @@
-import { isLenient, refuse, reject } from './arguments.ts';
+import { refuse, reject } from './arguments.ts';
 import type { ToolCall } from './call.ts';
 
 export type Order = (a: string, b: string) => number;
@@ -27,7 +27,7 @@ export function keyOrder(call: ToolCall, key: string, common: string, separator:
   };
   const keys = new Map<string, string>();
   const cached = (line: string): string => keys.get(line) ?? keys.set(line, keyOf(line)).get(line)!;
-  const order = (isLenient(call) ? lenientOrders : orders)[kinds[0]] ?? byText;
+  const order = orders[kinds[0]] ?? byText;
   return (a, b) => order(cached(a), cached(b)) * (letters.includes('r') ? -1 : 1);
 }
 
@@ -49,7 +49,6 @@ const numberOf = (key: string): number => Number(/^\s*-?\d*(\.\d+)?/.exec(key)![
 /** 1 for `K`, 2 for `M`, and so on. */
 const powerOf = (key: string): number =>
   'KMGTPE'.indexOf(/^\s*-?[\d.]+([kKMGTPE])/.exec(key)?.[1].toUpperCase() ?? '?') + 1;
-const scaledValueOf = (key: string): number => numberOf(key) * Number(1n << BigInt(10 * powerOf(key.toUpperCase())));
 
 /** In a version, `~` comes before the end of the text, and letters come before other characters. */
 const versionText = (text = ''): string => `${text.replace(/[^A-Za-z]/g, (one) => (one === '~' ? '0' : `~${one}`))}1`;
@@ -73,5 +72,3 @@ const orders: Readonly<Record<string, Order>> = {
   n: by(numberOf),
   V: (a, b) => byVersionParts(withoutExtension(a), withoutExtension(b)) || byVersionParts(a, b),
 };
-
-const lenientOrders: typeof orders = { h: by(scaledValueOf), g: orders.n, n: orders.n, V: byVersionParts };

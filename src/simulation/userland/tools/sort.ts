@@ -1,5 +1,5 @@
 import type { Process } from '../../engine/index.ts';
-import { isLenient, refuse, reject, usesOf, writeTo } from './arguments.ts';
+import { refuse, reject, writeTo } from './arguments.ts';
 import type { ToolCall } from './call.ts';
 import { type Options, optionsOf } from './options.ts';
 import { byText, keyOrder, type Order } from './sort-keys.ts';
@@ -14,7 +14,7 @@ export function* sort(call: ToolCall): Process<number> {
   const { options, rest } = optionsOf(call.words, 'ktoST');
   const order = orderOf(call, options);
   const { inputs, failed } = sources(call, rest);
-  if (failed && !isLenient(call)) return 2;
+  if (failed) return 2;
   const lines = yield* linesOf(inputs);
   if (options.has('c') || options.has('C')) {
     const isWrong = (result: number): boolean => result > 0 || (result === 0 && options.has('u'));
@@ -40,7 +40,7 @@ function orderOf(call: ToolCall, options: Options): Order {
   const common = [...'bdfghiMnrV']
     .filter((letter) => options.has(letter) || SORT_WORDS.get(word ?? '') === letter)
     .join('');
-  const keys = usesOf(call, options, 'k', '-k').map(([, key]) => key);
+  const keys = options.all('k').map(([, key]) => key);
   const orders = (keys.length > 0 ? keys : ['1']).map((key) => keyOrder(call, key, common, separator));
   if (!options.has('u') && !options.has('s')) orders.push(options.has('r') ? (a, b) => byText(b, a) : byText);
   return (a, b) => orders.reduce((result, order) => result || order(a, b), 0);

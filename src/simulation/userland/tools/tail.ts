@@ -1,6 +1,6 @@
 import type { Process } from '../../engine/index.ts';
 import { type Input, readAll } from '../shell/streams.ts';
-import { isLenient, reject } from './arguments.ts';
+import { reject } from './arguments.ts';
 import { selectBytes } from './bytes.ts';
 import type { ToolCall } from './call.ts';
 import { type Excerpt, excerptOf, splitLines } from './excerpt.ts';
@@ -14,9 +14,9 @@ export function* tail(call: ToolCall): Process<number> {
   const { out } = call;
   const excerpt = excerptOf(call);
   const { options, names: rest, printHeader } = excerpt;
-  const seconds = isLenient(call) ? 1 : Number(options.get('s') ?? 1);
+  const seconds = Number(options.get('s') ?? 1);
   if (!(seconds >= 0 && seconds < 1e9)) reject(call, `invalid number of seconds: '${options.get('s')}'`);
-  const retries = options.has('F') || (options.has('retry') && !isLenient(call));
+  const retries = options.has('F') || options.has('retry');
   // /dev/zero has no newlines, so tail buffers it until memory runs out.
   if (rest.includes('/dev/zero')) for (;;) yield* call.shell.memory.take(16_777_216);
   const follows = options.has('f') || options.has('F') || options.has('follow');
@@ -44,7 +44,7 @@ export function* tail(call: ToolCall): Process<number> {
 }
 
 function* printEnd(call: ToolCall, input: Input, { inBytes, sign, count }: Excerpt): Process<void> {
-  if (sign === '+' && !inBytes && !isLenient(call)) {
+  if (sign === '+' && !inBytes) {
     for (let number = 1, line; (line = yield* input.line()) !== undefined; number += Number(line.endsWith('\n'))) {
       if (number >= count) call.out(line);
       if (call.out.room) yield* call.out.room();
@@ -52,8 +52,7 @@ function* printEnd(call: ToolCall, input: Input, { inBytes, sign, count }: Excer
     return;
   }
   const text = yield* readAll(input);
-  const start =
-    sign === '-' && isLenient(call) ? count : sign === '+' ? Math.max(0, count - 1) : count === 0 ? Infinity : -count;
+  const start = sign === '+' ? Math.max(0, count - 1) : count === 0 ? Infinity : -count;
   if (!inBytes) for (const line of splitLines(text).slice(start)) call.out(line);
-  else call.out(isLenient(call) ? text.slice(start) : selectBytes(text, (bytes) => bytes.slice(start)));
+  else call.out(selectBytes(text, (bytes) => bytes.slice(start)));
 }

@@ -7,6 +7,7 @@ import type { ToolCall } from './call.ts';
 import { optionsOf } from './options.ts';
 import { NO_SPACE } from '../../contracts/no-space.ts';
 import { type ArchiveProblem, unpackArchive } from '../../apimachinery/unpack-archive.ts';
+import { refuses } from '../../contracts/leniency.ts';
 import { gzipErrors } from './gzip.ts';
 import { notSimulatedNote } from '../../contracts/support.ts';
 
@@ -46,7 +47,7 @@ export function* tar(call: ToolCall): Process<number> {
   const given = optionsOf(withDashes(call.words), 'fC', ['file', 'directory', 'strip-components']);
   const options = new Map([...given.options].map(([name, value]) => [LONG_OPTIONS.get(name) ?? name, value]));
   const unknown = [...options.keys()].find((name) => !SUPPORTED.test(name));
-  if (unknown !== undefined && !call.world.leniency?.ignoresToolOptions)
+  if (unknown !== undefined && refuses(call.world.leniency, 3))
     return fail(
       call,
       `${unknown.length > 1 ? '--' : '-'}${unknown} isn't simulated. Use -c, -t or -x with -f, -z, -C and -v.`,

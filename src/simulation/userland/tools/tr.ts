@@ -1,14 +1,14 @@
 import { contentOfByte, hasRawBytes, joinBytes, splitBytes } from '../../apimachinery/binary.ts';
 import type { Process } from '../../engine/index.ts';
 import { unescaped } from '../shell/escapes.ts';
-import { isLenient, reject } from './arguments.ts';
+import { reject } from './arguments.ts';
 import type { ToolCall } from './call.ts';
 import { type Options, optionsOf } from './options.ts';
 
 /** `tr a-z A-Z`, `tr -d X`, `tr -s ' '`, `tr -dc A-Za-z0-9`. */
 export function* tr(call: ToolCall): Process<number> {
   const { words, input, out } = call;
-  const { options, rest } = optionsOf(words, '', [], !isLenient(call));
+  const { options, rest } = optionsOf(words, '', [], true);
   checkOperands(call, options, rest);
   const isOthers = options.has('c') || options.has('C');
   const from = letters(call, rest[0] ?? '');
@@ -73,11 +73,9 @@ function range(first: string, last: string): string[] {
 
 /** Expands a set. `[c*]` fills it up to `length`. */
 function letters(call: ToolCall, set: string, length = 0): string[] {
-  const text = isLenient(call) ? unescaped(set).replaceAll('\\', '\\\\') : set;
-  return [...text.matchAll(ITEM)].flatMap(
+  return [...set.matchAll(ITEM)].flatMap(
     ([item, name, equivalent, repeated, count, first = equivalent, last = first]) => {
       if (name !== undefined) {
-        if (isLenient(call) && ['graph', 'xdigit'].includes(name)) return [...item];
         if (Object.hasOwn(classes, name)) return letters(call, classes[name]);
         reject(call, `invalid character class '${name}'`);
         return [...item];

@@ -1,5 +1,5 @@
 import type { Process } from '../../engine/index.ts';
-import { countOf, isLenient, reject, writeTo } from './arguments.ts';
+import { countOf, reject, writeTo } from './arguments.ts';
 import type { ToolCall } from './call.ts';
 import { type Options, optionsOf } from './options.ts';
 import { linesOf, sources } from './sources.ts';
@@ -24,7 +24,7 @@ export function* uniq(call: ToolCall): Process<number> {
     .flatMap((group) =>
       options.has('D') ? group : (options.has('c') ? `${String(group.length).padStart(7)} ` : '') + group[0],
     );
-  const file = (rest[1] ?? '-') === '-' || isLenient(call) ? '/dev/stdout' : rest[1];
+  const file = (rest[1] ?? '-') === '-' ? '/dev/stdout' : rest[1];
   const problem = writeTo(call, file, lines.map((line) => `${line}\n`).join(''));
   if (problem !== undefined) reject(call, `${file}: ${problem}`);
   return 0;

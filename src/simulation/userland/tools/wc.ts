@@ -1,7 +1,6 @@
 import { splitBytes } from '../../apimachinery/binary.ts';
 import type { Process } from '../../engine/index.ts';
 import { withoutEnd } from '../shell/streams.ts';
-import { isLenient } from './arguments.ts';
 import type { ToolCall } from './call.ts';
 import { optionsOf } from './options.ts';
 import { sources } from './sources.ts';
@@ -16,7 +15,7 @@ export function* wc(call: ToolCall): Process<number> {
   const { options, rest } = optionsOf(call.words);
   const { inputs, failed } = sources(call, rest);
   const columns = COLUMNS.filter((letter) => (options.size === 0 ? 'lwc'.includes(letter) : options.has(letter)));
-  const width = columns.length === 1 && (rest.length < 2 || isLenient(call)) ? 0 : widthOf(call, rest);
+  const width = columns.length === 1 && rest.length < 2 ? 0 : widthOf(call, rest);
   const print = (counts: Counts, name: string): void =>
     call.out(
       `${columns.map((letter) => String(counts[letter]).padStart(width)).join(' ')}${rest.length > 0 ? ` ${name}` : ''}\n`,
@@ -28,7 +27,7 @@ export function* wc(call: ToolCall): Process<number> {
       if (line.endsWith('\n')) own.l++;
       own.w += line.split(/\s+/).filter(Boolean).length;
       own.m += line.length;
-      own.c += (isLenient(call) ? line : splitBytes(line)).length;
+      own.c += splitBytes(line).length;
       if (options.has('L')) own.L = Math.max(own.L, displayWidth(withoutEnd(line)));
     }
     print(own, name);
@@ -44,6 +43,6 @@ const displayWidth = (line: string): number =>
 /** GNU's columns are as wide as the files' total size, if that's known. */
 function widthOf(call: ToolCall, names: readonly string[]): number {
   if (!call.world.isGnu) return 9;
-  if (names.length === 0 || names.includes('-') || isLenient(call)) return 7;
+  if (names.length === 0 || names.includes('-')) return 7;
   return String(names.reduce((sum, name) => sum + (call.files.read(call.path(name))?.length ?? 0), 0)).length;
 }

@@ -1,7 +1,7 @@
 import type { Process } from '../../engine/index.ts';
 import { unescaped } from '../shell/escapes.ts';
 import { readAll, TextInput } from '../shell/streams.ts';
-import { countOf, isLenient, reject } from './arguments.ts';
+import { countOf, reject } from './arguments.ts';
 import type { ToolCall } from './call.ts';
 import { type Options, optionsOf } from './options.ts';
 import { sources } from './sources.ts';
@@ -12,8 +12,6 @@ const READ_MOST = 500;
 export function* xargs(call: ToolCall): Process<number> {
   const { options, rest } = optionsOf(call.words, 'nIPLdasi?l?', [], true);
   const command = rest.length > 0 ? rest : ['echo'];
-  // A lenient session takes the value in `-rn 1` for the command, which isn't found.
-  if (isLenient(call) && /^-(\w+[nIL]|s)$/.test(call.words[1] ?? '')) return 127;
   const place = options.get('I') ?? options.get('i')?.replace(/^$/, '{}');
   const { inputs, failed } = sources(call, [options.get('a') ?? '-']);
   if (failed) return 1;
@@ -44,10 +42,10 @@ function batchesOf(call: ToolCall, options: Options, text: string, replaces: boo
   if (delimiter !== undefined)
     items = text
       .split(delimiter)
-      .filter((one, i, all) => one !== '' || (i < all.length - 1 && !isLenient(call)))
+      .filter((one, i, all) => one !== '' || i < all.length - 1)
       .map((one) => [one]);
-  else if (replaces) items = lines.map((line) => [isLenient(call) ? line.trim() : unquoted(line.trimStart())]);
-  else if (limit && limit !== 'n' && !isLenient(call)) items = lines.map(wordsOf);
+  else if (replaces) items = lines.map((line) => [unquoted(line.trimStart())]);
+  else if (limit && limit !== 'n') items = lines.map(wordsOf);
   else items = wordsOf(text).map((word) => [word]);
   const size = replaces ? 1 : limit ? Math.max(1, count || 1) : READ_MOST;
   return Array.from({ length: Math.ceil(items.length / size) }, (_, i) => items.slice(i * size, (i + 1) * size).flat());

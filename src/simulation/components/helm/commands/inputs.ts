@@ -7,7 +7,7 @@ import { type Chart, loadSource } from '../chart/chart.ts';
 import { chartPasteNotes, pasteNotes, readPastedMap } from '../chart/paste-mistakes.ts';
 import { applySet, setFlags } from '../chart/set-values.ts';
 import { overlay, payForMerge, valuesBudget } from '../chart/values.ts';
-import type { Helm, HelmContext } from '../command.ts';
+import { type Helm, type HelmContext, isLenient } from '../command.ts';
 import { fail, messageOf } from '../error.ts';
 import { boolFlags } from '../flags.ts';
 import { downloadFlags, urlOf } from './repositories.ts';
@@ -33,7 +33,7 @@ export function localChart({ context }: Helm, path: string): Chart {
   if (source === undefined) fail(`path "${path}" not found`);
   const notes = chartPasteNotes(source, path);
   try {
-    const chart = loadSource(source, path, context.skipsInputChecks);
+    const chart = loadSource(source, path, isLenient({ context }));
     for (const note of notes) context.onNote?.(note);
     return chart;
   } catch (error) {

@@ -7,7 +7,7 @@ import type { Process } from '../../../engine/index.ts';
 import { placeOf } from '../../kubectl/session.ts';
 import { type Chart, readMap } from '../chart/chart.ts';
 import { definitionsOf, type Document, joinDocuments, sortDocuments } from '../chart/manifests.ts';
-import { overlay, withDependencies, withEarlier } from '../chart/values.ts';
+import { withDependencies, withEarlier } from '../chart/values.ts';
 import { checked, type Command, type Helm, isDryRun, isLenient } from '../command.ts';
 import { fail, messageOf } from '../error.ts';
 import { unixSeconds } from '../functions/dates.ts';
@@ -41,7 +41,7 @@ export function releaseName(helm: Helm, fallback = ''): string {
     if (flags.text('name-template') && !isLenient(helm)) fail('cannot set --name-template and also specify a name');
     return args[0];
   }
-  const generates = flags.bool('generate-name') && (!fallback || isLenient(helm));
+  const generates = flags.bool('generate-name') && !fallback;
   return (
     renderName(helm) ||
     (generates ? `${baseName(args[0]).split('.')[0] || 'chart'}-${unixSeconds(session.nowUs)}` : fallback)
@@ -80,12 +80,12 @@ function* nextRevision(
     values,
     name,
     // An installation that replaces a release gets its number after it's rendered.
-    revision: current || isLenient(helm) ? version : 1,
+    revision: current ? version : 1,
     isUpgrade: current !== undefined,
     isOnline: true,
   });
   const { documents, hooks } = sortDocuments(outputs, helm.context.onNote);
-  const latest = isLenient(helm) ? current : current && history.at(-1);
+  const latest = current && history.at(-1);
   const notes = [...outputs].filter(([path]) =>
     flags.bool('render-subchart-notes')
       ? path.endsWith('/NOTES.txt')
@@ -146,7 +146,7 @@ function printResult(helm: Helm, release: Release): void {
 
 /** Makes the checks of a dry run that can ask the server. */
 function* tryOut(helm: Helm, release: Release, current?: Release): Process<undefined> {
-  if (!isLenient(helm) && (current || helm.flags.text('dry-run') === 'server'))
+  if (current || helm.flags.text('dry-run') === 'server')
     yield* plan(helm, current ? 'upgrade' : 'install', release, current);
   return undefined;
 }
@@ -188,7 +188,7 @@ function* install(helm: Helm, name: string, replaces: boolean): Process<void> {
 /** Without a flag, an upgrade keeps the earlier values only if it's given none at all. */
 function upgradeInputs(helm: Helm, chart: Chart, given: Dict, current: Release): readonly [Chart, Dict] {
   const { flags } = helm;
-  const merged = (isLenient(helm) ? overlay : withEarlier)(current.config ?? {}, given);
+  const merged = withEarlier(current.config ?? {}, given);
   if (flags.bool('reset-values')) return [chart, given];
   if (flags.bool('reuse-values')) return [{ ...chart, values: computedValues(current) }, merged];
   return [chart, flags.bool('reset-then-reuse-values') || !isTrue(given) ? merged : given];
@@ -218,7 +218,7 @@ function* upgrade(helm: Helm): Process<void> {
     : yield* deploy(helm, 'upgrade', release, history, current);
   if (problem === undefined)
     return (say(`Release "${name}" has been upgraded. Happy Helming!`), printResult(helm, release));
-  if (!rollsBack(helm) || (isLenient(helm) && current.info.status === 'failed')) fail(problem);
+  if (!rollsBack(helm)) fail(problem);
   const original = `original upgrade error: ${problem}`;
   const target =
     history.findLast(({ info }) => info.status === 'deployed' || info.status === 'superseded') ??

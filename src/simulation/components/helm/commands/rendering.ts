@@ -12,7 +12,7 @@ import { isSubstitute, substituteNote, unreadValues } from '../chart/catalog.ts'
 import { type Chart, type ChartFiles, chartsIn } from '../chart/chart.ts';
 import { apiVersionsOf } from '../chart/objects.ts';
 import { type RenderOptions, renderTemplates } from '../chart/render.ts';
-import { checked, type Helm, isDryRun, note } from '../command.ts';
+import { checked, type Helm, isDryRun, isLenient, note } from '../command.ts';
 import { fail } from '../error.ts';
 import { libraryFunctions } from '../functions/index.ts';
 import { mappingFor } from '../release/resources.ts';
@@ -85,14 +85,14 @@ export function* render(helm: Helm, rendering: Rendering): Process<ChartFiles> {
   const options: RenderOptions = {
     ...rendering,
     namespace: session.namespace,
-    hasLooseLiterals: context.skipsInputChecks,
+    hasLooseLiterals: isLenient(helm),
     nowUs: session.nowUs,
     seed: String(session.client.actor.engine.naming.next('helm', `${session.namespace}/${name}`)(0x7fffffff)),
     kubeVersion: flags.text('kube-version') || (context.serverRelease ?? session.release).gitVersion,
     apiVersions: [...new Set([...served, ...flags.list('api-versions')])],
     ...(isOnline && (!isDryRun(helm) || flags.text('dry-run') === 'server') && { lookup }),
   };
-  const limit = context.skipsInputChecks ? LENIENT_STEPS : MAX_STEPS;
+  const limit = isLenient(helm) ? LENIENT_STEPS : MAX_STEPS;
   const repeated = new Budget(REPEATED_BUDGETS * limit, 'the template does too much work between its lookups');
   while (answers.size <= MAX_LOOKUPS) {
     const budget = new Budget(limit);

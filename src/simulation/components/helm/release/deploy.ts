@@ -88,7 +88,7 @@ export function* deploy(
     yield* saveRevision(helm, release);
   }
   helm.onInterrupt = markFailed('context canceled');
-  const isTrimmed = isLenient(helm) || operation === 'upgrade' || (operation === 'rollback' && !rollsBack(helm));
+  const isTrimmed = operation === 'upgrade' || (operation === 'rollback' && !rollsBack(helm));
   const kept = isTrimmed ? yield* trimHistory(helm, history) : history;
   let stage: 'hooks' | 'update' | 'wait' = 'hooks';
   try {
@@ -103,11 +103,11 @@ export function* deploy(
     yield* runHooks(helm, release, `post-${operation}`);
   } catch (error) {
     // A rollback stays pending if a hook fails, and supersedes the current revision even if the update fails.
-    const isRollback = operation === 'rollback' && !isLenient(helm);
+    const isRollback = operation === 'rollback';
     if (!isRollback || stage !== 'hooks') yield* markFailed(messageOf(error));
     if (isRollback && stage === 'update' && current && kept.includes(current)) yield* supersede(helm, current);
     helm.onInterrupt = undefined;
-    const cleansUp = isRollback ? stage === 'update' : operation === 'upgrade' || isLenient(helm);
+    const cleansUp = isRollback ? stage === 'update' : operation === 'upgrade';
     if (cleansUp && helm.flags.bool('cleanup-on-fail'))
       for (const resource of created) yield* deleteResource(helm, resource);
     return messageOf(error);

@@ -17,7 +17,7 @@ function* deleteObjects(helm: Helm, resources: readonly Resource[]): Process<Rec
   const [deleted, kept] = [[] as Resource[], [] as Resource[]];
   for (const resource of resources.toSorted((a, b) => compareForUninstall(a.mapping.kind, b.mapping.kind))) {
     const policy = policyOf(resource.object);
-    if (policy === undefined || (isLenient(helm) && policy !== 'keep')) deleted.push(resource);
+    if (policy === undefined) deleted.push(resource);
     else if (textOf(policy).trim().toLowerCase() === 'keep') kept.push(resource);
     else note(helm, `${idOf(resource)} stays, because Helm skips an object with any helm.sh/resource-policy.`);
   }
@@ -39,11 +39,10 @@ export function* removeRelease(helm: Helm, history: readonly Release[]): Process
     return [];
   }
   const resources = yield* resourcesIn(helm, release.manifest);
-  if (isLenient(helm)) yield* runHooks(helm, release, 'pre-delete');
   [info.status, info.description] = ['uninstalling', 'Deletion in progress (or silently failed)'];
   info.deleted = formatTime(helm.session.nowUs);
   yield* saveRevision(helm, release);
-  if (!isLenient(helm)) yield* runHooks(helm, release, 'pre-delete');
+  yield* runHooks(helm, release, 'pre-delete');
   const { deleted, kept } = yield* deleteObjects(helm, resources);
   const problems: string[] = [];
   for (const step of [
@@ -53,7 +52,6 @@ export function* removeRelease(helm: Helm, history: readonly Release[]): Process
     try {
       yield* step;
     } catch (error) {
-      if (isLenient(helm)) throw error;
       problems.push(messageOf(error));
     }
   }

@@ -51,7 +51,10 @@ export class Webhooks {
 
   /** False in most clusters, whose requests then skip the matching. */
   get exist(): boolean {
-    return !this.server.options.ignoresWebhooks && (this.count('mutating') > 0 || this.count('validating') > 0);
+    return (
+      (this.count('mutating') > 0 || this.count('validating') > 0) &&
+      !this.server.self.engine.leniency.ignoresApiExtensions
+    );
   }
 
   /** Returns the calls for one stage, or for both, which end with a refusal or nothing. Undefined if none matches. */

@@ -86,7 +86,7 @@ export class Discovery {
   }
 
   private *checkEtcd(): Process<boolean> {
-    return this.server.options.ignoresEtcdHealth === true || (yield* this.server.etcd.checkHealth());
+    return this.server.self.engine.leniency.ignoresRecoverySettings === true || (yield* this.server.etcd.checkHealth());
   }
 
   private apis(parts: readonly string[], accept: string): NonResourceResponse {

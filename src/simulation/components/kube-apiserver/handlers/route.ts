@@ -61,7 +61,7 @@ const subresourceHandlers: Readonly<Record<string, Handlers>> = {
 
 /** Finds and starts the handler for a request. */
 export function route(server: ApiServer, scope: Scope): Process<ApiResponse<unknown>> {
-  if (createsBinding(server, scope)) return createBinding(server, scope);
+  if (createsBinding(scope)) return createBinding(server, scope);
   if (isComputed(server, scope)) return answerComputed(server, scope);
   const known =
     scope.subresource === '' || servedSubresources(scope.resource.kind, scope.release).includes(scope.subresource);
@@ -101,8 +101,8 @@ function* afterWebhooks(
   return refusal ? respond(refusal) : yield* handler(server, scope);
 }
 
-const createsBinding = ({ options }: ApiServer, { resource, request, subresource }: Scope): boolean =>
-  resource.id === '/bindings' && request.verb === 'create' && subresource === '' && !options.refusesBindings;
+const createsBinding = ({ resource, request, subresource }: Scope): boolean =>
+  resource.id === '/bindings' && request.verb === 'create' && subresource === '';
 
 function* refuse(status: Status): Process<ApiResponse<unknown>> {
   return respond(status);

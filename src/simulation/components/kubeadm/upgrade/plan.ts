@@ -37,7 +37,7 @@ export function* plan(context: KubeadmContext, { words }: Given): Process<void> 
   out('[preflight] Running pre-flight checks.\n');
   const current = storedRelease(context, (yield* readStored(context, client, 'upgrade/config')).cluster);
   const nodes = yield* checkHealth(context, client);
-  const isChosen = words.length > 0 && !context.ignoresSettings;
+  const isChosen = words.length > 0;
   const target = isChosen ? targetNamed(versionArgument(context, words)) : releaseOf(self.release.version);
   const patch = isChosen ? target : releaseOf(current.version);
   out('[upgrade] Fetching available versions to upgrade to\n');

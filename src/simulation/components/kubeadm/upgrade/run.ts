@@ -10,7 +10,7 @@ import { plan } from './plan.ts';
 /** `kubeadm upgrade plan|apply|node`. */
 export function* upgrade(context: KubeadmContext, given: Given, verb: string): Process<void> {
   if (verb === 'plan') return yield* plan(context, given);
-  if (context.ignoresSettings)
+  if (context.self.engine.leniency.ignoresKubeadmSettings)
     throw new NotSimulated(
       notSimulatedNote('upgrading a session from an earlier version of Kubeglass', 'start a new cluster'),
     );

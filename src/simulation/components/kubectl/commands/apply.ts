@@ -201,7 +201,7 @@ function* patchOne(
     isStatusFailure(patched) &&
     [409, 422].includes(patched.code) &&
     flags.bool('force') &&
-    !session.context.dropsFlagValues
+    !session.leniency.dropsFlagValues
   )
     patched = yield* recreate(session, manifest, live, query);
   if (isStatusFailure(patched))

@@ -100,7 +100,7 @@ function* fromPod(session: Session, run: Run, from: string, to: string): Process
     if (isDirectory) continue;
     if (session.context.listFiles?.(place) !== undefined) fail(`open ${place}: is a directory`);
     const problem = session.context.writeFile?.(place, content);
-    if (problem === NO_SPACE && !session.context.ignoresWriteErrors) fail(`write ${place}: ${problem.toLowerCase()}`);
+    if (problem === NO_SPACE) fail(`write ${place}: ${problem.toLowerCase()}`);
   }
 }
 

@@ -36,7 +36,7 @@ export function* evictAll(session: Session, flags: Flags, pods: readonly KubeObj
   try {
     yield done;
   } finally {
-    if (!session.context.leavesKubectlRunning) for (const task of tasks) task.cancel();
+    if (!session.leniency.keepsDraining) for (const task of tasks) task.cancel();
   }
   return errors;
 }

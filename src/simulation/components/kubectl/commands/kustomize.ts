@@ -11,10 +11,10 @@ export const kustomizeCommand: Command = {
   name: 'kustomize',
   flags: [text('output', 'o'), bool('enable-helm'), text('load-restrictor')],
   *run(session, { args, flags }) {
-    const { context } = session;
+    const { context, leniency } = session;
     const allowsAnyFile = flags.text('load-restrictor') === 'LoadRestrictionsNone';
-    const manifest = kustomize({ context, allowsAnyFile, err: (line) => session.err(line) }, args[0] ?? '.');
-    const path = context.skipsKustomizeFields ? '' : flags.text('output');
+    const manifest = kustomize({ context, leniency, allowsAnyFile, err: (line) => session.err(line) }, args[0] ?? '.');
+    const path = leniency.skipsKustomizeFields ? '' : flags.text('output');
     if (path === '' || !context.writeFile) return session.out(manifest);
     const problem = context.writeFile(path, manifest);
     if (problem !== undefined) fail(`open ${path}: ${problem}`);

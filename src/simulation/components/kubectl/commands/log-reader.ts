@@ -42,7 +42,7 @@ export class LogReader {
     this.container = container;
     this.text = new LogText(
       flags.bool('timestamps'),
-      session.context.dropsFlagValues ? 0 : flags.int('limit-bytes'),
+      flags.int('limit-bytes'),
       flags.bool('prefix') || flags.bool('all-pods') ? `[pod/${pod.metadata.name}/${container}] ` : '',
     );
   }
@@ -51,7 +51,7 @@ export class LogReader {
   *print(): Process<void> {
     const tail = this.readUs === undefined ? this.tail() : -1;
     // With `--tail=0`, the last line only marks where to continue.
-    const lines = yield* this.read(tail === 0 && !this.session.context.dropsFlagValues ? 1 : tail);
+    const lines = yield* this.read(tail === 0 ? 1 : tail);
     for (const line of tail === 0 ? [] : lines)
       if (line.atUs > (this.readUs ?? -1) && !this.text.isFull) this.session.out(this.text.format(line));
     this.readUs = Math.max(this.readUs ?? 0, lines.at(-1)?.atUs ?? 0);
@@ -66,16 +66,15 @@ export class LogReader {
 
   private tail(): number {
     const { flags, session } = this;
-    const isDefault = flags.text('selector') !== '' && !flags.changed('tail') && !session.context.dropsFlagValues;
+    const isDefault = flags.text('selector') !== '' && !flags.changed('tail') && !session.leniency.dropsFlagValues;
     return isDefault ? SELECTOR_TAIL : flags.int('tail');
   }
 
   private since(): object {
     const { flags, readUs } = this;
-    const { dropsFlagValues } = this.session.context;
-    if (dropsFlagValues ? readUs !== undefined : readUs) return {};
+    if (readUs) return {};
     if (flags.durationUs('since') > 0) return { sinceSeconds: flags.durationUs('since') / 1_000_000 };
-    return flags.text('since-time') === '' || dropsFlagValues ? {} : { sinceTime: flags.text('since-time') };
+    return flags.text('since-time') === '' ? {} : { sinceTime: flags.text('since-time') };
   }
 
   private *read(tailLines: number): Process<readonly LogLine[]> {

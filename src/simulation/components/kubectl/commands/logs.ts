@@ -43,7 +43,6 @@ export const logs: Command = {
       ),
     );
     if (!flags.bool('follow')) for (const reader of readers) yield* reader.print();
-    else if (session.context.dropsFlagValues) for (const reader of readers) yield* followLogs([reader]);
     else {
       if (readers.length > Math.max(1, flags.int('max-log-requests')))
         fail(

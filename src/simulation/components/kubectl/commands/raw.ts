@@ -50,7 +50,7 @@ export function* raw(
     const rest = `${behind.map((part) => `/${part}`).join('')}${path.endsWith('/') ? '/' : ''}`;
     return yield* page(session, { ...place, verb: method, body: { path: search === '' ? rest : `${rest}?${search}` } });
   }
-  if (place.subresource === 'log' && !session.context.dropsFlagValues) {
+  if (place.subresource === 'log') {
     const log = yield* rawLog(session, { ...place, verb: method }, search);
     return typeof log === 'string' ? session.out(log) : failWith(log);
   }

@@ -43,7 +43,7 @@ export function* runAttached(session: Session, flags: Flags, wanted: KubeObject)
   } finally {
     const removal = remove(session, flags, pod);
     // A killed process only sends the request. It never resumes, so waiting would skip its callers' `finally` blocks.
-    if (isKilled && !session.context.leavesKubectlRunning) removal.next();
+    if (isKilled) removal.next();
     else yield* removal;
   }
 }

@@ -19,8 +19,7 @@ export const version: Command = {
     const own = release.gitVersion === SERVER ? { ...release, gitVersion: CLIENT } : release;
     const server = context.serverRelease ?? release;
     const client = { clientVersion: info(own), kustomizeVersion: own.kustomize };
-    const asks = !flags.bool('client') && !context.ignoresCertificateExpiry;
-    const reply = asks ? (yield* session.fetch('/version')).body : undefined;
+    const reply = flags.bool('client') ? undefined : (yield* session.fetch('/version')).body;
     const hasServer = !flags.bool('client') && !isStatusFailure(reply);
     const all = hasServer ? { ...client, serverVersion: info(server) } : client;
     if (flags.text('output') === 'json') session.line(JSON.stringify(all, (_, value: unknown) => value, 2));

@@ -52,7 +52,7 @@ export function* readManifests(session: Session, flags: Flags): Process<Manifest
       yield* collect(session, file, decoded.document, decoded.value, validate, objects, failures);
     }
   }
-  const selector = parseSelector(session.context.ignoresManifestSelector ? '' : flags.text('selector'));
+  const selector = parseSelector(session.leniency.ignoresManifestSelector ? '' : flags.text('selector'));
   if (isSelectorError(selector)) return fail(selector.error);
   return { objects: objects.filter(({ object }) => selector.matches(object.metadata?.labels ?? {})), failures };
 }

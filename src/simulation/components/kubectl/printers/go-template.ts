@@ -30,7 +30,7 @@ const comparison = (holds: (a: number, b: number) => boolean) =>
   fn('aa', (a, b) => a !== null && holds(a as number, b as number));
 const shown = (value: Value): string => textOf(value ?? '<no value>');
 
-/** With `misreadsTemplates`, these accept any types. */
+/** Before revision 6, these accept any types. */
 const lenientFunctions: Functions = {
   ...functions,
   base64decode: fn('d', (value) => decodeBase64(textOf(value))),

@@ -9,6 +9,7 @@ import { parseApiVersion } from '../../../apimachinery/group.ts';
 import type { Flags } from '../arguments/parse.ts';
 import { goJsonIndented } from './json.ts';
 import { toYaml } from '../../../../yaml/index.ts';
+import { refuses } from '../../../contracts/leniency.ts';
 import { goTemplateOf } from './go-template.ts';
 import type { Session } from '../session.ts';
 import { toKyaml } from './kyaml.ts';
@@ -56,7 +57,7 @@ function makePrinter(session: Session, flags: Flags, forGet: boolean): Printer |
     session.context.readFile?.(path) ?? fail(`error reading ${what} ${path}, open ${path}: no such file or directory`);
   if ((format === '' && template === '') || (forGet && format === 'wide')) return undefined;
   const goTemplate = (text: string): Printer =>
-    goTemplateOf(text, flags.text('allow-missing-template-keys') !== 'false', session.context.misreadsTemplates);
+    goTemplateOf(text, flags.text('allow-missing-template-keys') !== 'false', !refuses(session.leniency, 6));
   const bare = managed(flags.bool('show-managed-fields'));
   if (format === '' && template !== '') return goTemplate(template);
   const [, name, argument] = /^([^=]*)=?([\s\S]*)$/.exec(format) ?? [];

@@ -23,9 +23,7 @@ export class Attempts {
   /** Returns the restart count of the container that is about to be created. */
   next(pod: PodObject, name: string, before: Container | undefined): number {
     const last = before?.attempt ?? this.logs.get(pod.metadata.uid!)?.get(name);
-    const attempt = last === undefined ? 0 : last + 1;
-    if (this.context.options.countsFailedCreations) this.record(pod, name, attempt);
-    return attempt;
+    return last === undefined ? 0 : last + 1;
   }
 
   /** Records that the container exists. One that couldn't be created has no log file, so it doesn't count. */

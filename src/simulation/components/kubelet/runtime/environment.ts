@@ -88,7 +88,7 @@ export class Environment {
       ...identityOf(pod, spec),
       ...lastWordsOf(spec),
       ...(spec.ports ? { ports: [...spec.ports.map(({ containerPort }) => containerPort), ...probePorts(spec)] } : {}),
-      ...(isTask(pod, spec, this.context.options.endsStandaloneServers) ? { isTask: true } : {}),
+      ...(isTask(pod, spec, this.context.self.engine.leniency.guessesImageContents) ? { isTask: true } : {}),
       ...('targetContainerName' in spec && spec.targetContainerName
         ? { target: spec.targetContainerName as string }
         : {}),

@@ -8,10 +8,10 @@ const looksLikeServer = ({ ports = [], env = [], readinessProbe, livenessProbe, 
   [livenessProbe, startupProbe].some((probe) => probe !== undefined && !probe.exec);
 
 /** Whether a container is expected to exit. That decides what a program does if it isn't simulated. */
-export function isTask({ metadata, spec }: PodObject, container: Container, endsStandaloneServers = false): boolean {
+export function isTask({ metadata, spec }: PodObject, container: Container, ignoresPorts = false): boolean {
   const { name, restartPolicy } = container;
   if (spec!.initContainers?.some((one) => one.name === name)) return restartPolicy !== 'Always';
   if ((restartPolicy ?? spec!.restartPolicy) === 'Always') return false;
   const isInJob = metadata.ownerReferences?.some(({ kind }) => kind === 'Job') === true;
-  return endsStandaloneServers || isInJob || !looksLikeServer(container);
+  return ignoresPorts || isInJob || !looksLikeServer(container);
 }

@@ -191,7 +191,7 @@ export class ClaimVolumes {
   private *open(pod: PodObject, { metadata, spec }: Typed<PersistentVolume>): Process<VolumeFiles | string> {
     yield MOUNT_US;
     const { csi, hostPath, local, nfs } = spec!;
-    if (nfs && !this.context.options.mountsNfsLocally) {
+    if (nfs && !this.context.self.engine.leniency.mountsNfsLocally) {
       const isMounted = (): boolean => this.mounted.has(pod.metadata.uid!);
       const { mountNfs } = yield* nfsModule.load();
       return yield* mountNfs(this.context, { pod, name: metadata.name!, source: nfs, isMounted });

@@ -95,7 +95,7 @@ export class VolumeManager {
       yield* this.refresh(pod, mounted);
     for (const volume of volumes) {
       if (isAccountVolume(volume) || isClaim(volume) || mounted?.has(volume.name)) continue;
-      const hasServer = volume.nfs && !this.context.options.mountsNfsLocally;
+      const hasServer = volume.nfs && !this.context.self.engine.leniency.mountsNfsLocally;
       const made = yield* hasServer ? this.nfs(pod, volume) : this.make(pod, volume);
       if (typeof made === 'string' || isProblem(made)) {
         problems.push({ words: typeof made === 'string' ? made : wordsOf(made), isOperation: true });

@@ -1,7 +1,8 @@
+import { refuses } from '../../../contracts/leniency.ts';
 import type { BuiltinCall } from './registry.ts';
 
 export function unsupported({ words, streams, shell }: BuiltinCall, feature: string): number {
-  if (shell.world.leniency?.ignoresShellOptions) return 0;
+  if (!refuses(shell.world.leniency, 3)) return 0;
   streams.err(`${shell.prefix(words[0])}Kubeglass does not support ${feature}\n`);
   return 1;
 }

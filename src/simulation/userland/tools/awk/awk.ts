@@ -55,13 +55,12 @@ function operandsOf(
   assign: (text: string) => void,
 ): ReturnType<typeof sources> {
   const isAssignment = (name: string): boolean => /^[A-Za-z_]\w*=/.test(name);
-  if (isLenient(call)) names.filter(isAssignment).forEach(assign);
   const assignment = (name: string): Source => ({
     name,
     input: {
       isTerminal: false,
       *line() {
-        if (!isLenient(call)) assign(name);
+        assign(name);
         return undefined;
       },
     },

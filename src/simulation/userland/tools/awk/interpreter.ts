@@ -1,7 +1,7 @@
 import { limitMessage } from '../../../apimachinery/limit-error.ts';
 import type { Process } from '../../../engine/index.ts';
 import { type Input, type Output, TextInput, withoutEnd } from '../../shell/streams.ts';
-import { isLenient, writeTo } from '../arguments.ts';
+import { writeTo } from '../arguments.ts';
 import type { ToolCall } from '../call.ts';
 import { open, type Source } from '../sources.ts';
 import type { Evaluator } from './evaluator.ts';
@@ -77,7 +77,7 @@ export class AwkInterpreter {
       const line = yield* source.input.line();
       if (line === undefined) {
         if (staysInFile) return undefined;
-        if (this.place < this.inputs.length - 1 || isLenient(this.call)) this.values.set('FNR', 0);
+        if (this.place < this.inputs.length - 1) this.values.set('FNR', 0);
         continue;
       }
       this.values.set('FILENAME', source.name === '(standard input)' ? '' : source.name);
@@ -100,7 +100,7 @@ export class AwkInterpreter {
           this.inputs.splice(this.place, 0, { name: this.inputs[this.place]?.name ?? '', input: new TextInput(rest) });
         return text!.slice(0, end);
       }
-      const more: string | undefined = yield* this.line(separator === '' && !isLenient(this.call));
+      const more: string | undefined = yield* this.line(separator === '');
       if (more === undefined || (separator === '' && more === '')) return text;
       text += `\n${more}`;
     }
@@ -119,7 +119,7 @@ export class AwkInterpreter {
       for (const rule of rules) {
         if (!(yield* this.isMeant(rule))) continue;
         if (rule.body) yield* this.statement(rule.body);
-        else this.call.out(this.values.row.get(0) + (isLenient(this.call) ? '\n' : textOf(this.values.get('ORS'))));
+        else this.call.out(this.values.row.get(0) + textOf(this.values.get('ORS')));
       }
     } catch (leave) {
       if (!(leave instanceof Leave) || leave.how !== 'next') throw leave;
@@ -305,7 +305,7 @@ export class AwkInterpreter {
     const name = textOf(yield* this.value(to.name));
     if (to.operator === '|') return void this.pipes.set(name, (this.pipes.get(name) ?? '') + text);
     const problem = writeTo(this.call, name, text, to.operator === '>>' || this.written.has(name));
-    if (problem !== undefined && !isLenient(this.call)) throw `cannot write to "${name}": ${problem}`;
+    if (problem !== undefined) throw `cannot write to "${name}": ${problem}`;
     this.written.add(name);
   }
 }

@@ -1,3 +1,4 @@
+import { refuses } from '../../../contracts/leniency.ts';
 import type { ProgramMain, ProgramWait } from '../../../contracts/programs.ts';
 import { kubeglassNote } from '../../../contracts/support.ts';
 import type { NetworkCall } from '../network-io.ts';
@@ -34,7 +35,7 @@ const MAX_RETRY_DELAY_SECONDS = 600;
  * its header lines end without a carriage return.
  */
 export function* curl(call: NetworkCall): ProgramMain {
-  const isLenient = call.world.leniency?.ignoresCurlOptions === true;
+  const isLenient = !refuses(call.world.leniency, 4);
   const options = parseOptions(call.words, isLenient);
   if (typeof options === 'string') return after(call.err, options, 2);
   if (options.has('help', 'version')) return after(call.out, options.has('help') ? HELP : VERSION, 0);
@@ -43,7 +44,7 @@ export function* curl(call: NetworkCall): ProgramMain {
   if (!isLenient && names.some((name) => curlOptions.check(name).status === 'unsupported')) return 2;
   if (!options.has('url')) return after(call.err, usageError('(2) no URL specified'), 2);
   try {
-    return yield* transferAll(call, options, isLenient);
+    return yield* transferAll(call, options);
   } catch (error) {
     if (!(error instanceof UnreadableFile)) throw error;
     return after(
@@ -54,16 +55,13 @@ export function* curl(call: NetworkCall): ProgramMain {
   }
 }
 
-function* transferAll(call: NetworkCall, options: CurlOptions, isLenient: boolean): ProgramMain {
+function* transferAll(call: NetworkCall, options: CurlOptions): ProgramMain {
   const request = yield* requestOf(call, options) as Waiting<CurlRequest>;
   const given = options.get('write-out');
   const format = given?.startsWith('@') ? yield* readArgument(call, given.slice(1)) as Waiting<string> : given;
   const urls = options
     .all('url')
-    .slice(0, isLenient ? 1 : undefined)
-    .flatMap((url, index) =>
-      (isLenient || options.has('globoff') ? [url] : expandUrl(url)).map((one) => ({ url: one, index })),
-    );
+    .flatMap((url, index) => (options.has('globoff') ? [url] : expandUrl(url)).map((one) => ({ url: one, index })));
   if (urls.length > MAX_URLS) return after(call.err, `${kubeglassNote(`curl takes at most ${MAX_URLS} URLs.`)}\n`, 2);
   let code = 0;
   for (const { url, index } of urls) {

@@ -1,4 +1,5 @@
 import { encodeBase64 } from '../../../apimachinery/base64.ts';
+import { refuses } from '../../../contracts/leniency.ts';
 import type { RequestHeaders } from '../../../contracts/programs.ts';
 import { notSimulatedNote } from '../../../contracts/support.ts';
 import type { Process } from '../../../engine/index.ts';
@@ -27,7 +28,7 @@ export class UnreadableFile extends Error {}
 /** Returns a file's text, or stdin for `-`. Earlier revisions didn't read these files, so they may be missing. */
 export function* readArgument(call: NetworkCall, name: string): Process<string> {
   const text = name === '-' ? yield* readAll(call.input) : call.files.read(call.path(name));
-  if (text === undefined && !call.world.leniency?.ignoresCurlOptions) throw new UnreadableFile(name);
+  if (text === undefined && refuses(call.world.leniency, 4)) throw new UnreadableFile(name);
   return text ?? '';
 }
 

@@ -1,5 +1,6 @@
 import { encodeBase64 } from '../../../../apimachinery/base64.ts';
 import { compareStrings } from '../../../../apimachinery/equality.ts';
+import { refuses } from '../../../../contracts/leniency.ts';
 import { bool, text } from '../../arguments/flags.ts';
 import type { Flags } from '../../arguments/parse.ts';
 import type { Command } from '../../command.ts';
@@ -54,17 +55,13 @@ const setter = (name: string, kind: Kind, fields: readonly string[], switches: r
       ...Object.fromEntries(switches.filter((field) => flags.bool(field)).map((field) => [field, true])),
     };
     const files = fields.filter((field) => FILE_FIELD.test(field) && flags.text(field) !== '');
-    if (session.context.dropsFlagValues) {
-      if (kind === 'cluster' && flags.bool('embed-certs'))
-        for (const field of files) readEmbedded(session, flags, field);
-    } else {
-      if (flags.bool('embed-certs') && files.length === 0)
-        fail(`you must specify a --${fields.filter((field) => FILE_FIELD.test(field)).join(' or --')} to embed`);
-      delete body['embed-certs'];
-      for (const field of files) {
-        delete body[flags.bool('embed-certs') ? field : `${field}-data`];
-        if (flags.bool('embed-certs')) body[`${field}-data`] = encodeBase64(readEmbedded(session, flags, field));
-      }
+    const embeds = flags.bool('embed-certs') && refuses(session.leniency, 6);
+    if (embeds && files.length === 0)
+      fail(`you must specify a --${fields.filter((field) => FILE_FIELD.test(field)).join(' or --')} to embed`);
+    delete body['embed-certs'];
+    for (const field of files) {
+      delete body[embeds ? field : `${field}-data`];
+      if (embeds) body[`${field}-data`] = encodeBase64(readEmbedded(session, flags, field));
     }
     writeKubeconfig(
       session,

@@ -95,7 +95,7 @@ export function writeKubeconfig(session: Session, config: Kubeconfig): void {
   const { context } = session;
   if (context.kubeconfig === undefined || !context.writeFile) fail(`open ${pathOf(context)}: read-only file system`);
   const problem = context.writeFile(context.kubeconfig, toYaml(config));
-  if (problem === NO_SPACE && !context.ignoresWriteErrors) fail(`write ${pathOf(context)}: ${problem.toLowerCase()}`);
+  if (problem === NO_SPACE) fail(`write ${pathOf(context)}: ${problem.toLowerCase()}`);
 }
 
 export const contextNamed = (config: Kubeconfig, name: string): NamedContext | undefined =>

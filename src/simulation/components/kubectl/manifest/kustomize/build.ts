@@ -26,7 +26,7 @@ export function kustomize(session: Workspace, folder: string): string {
   // Unlike `kubectl create --append-hash`, Kustomize leaves the name and `immutable` out of the hash.
   const hashOf = (object: KubeObject): string =>
     nameHash(
-      session.context.skipsKustomizeFields ? object : { ...object, metadata: { name: '' }, immutable: undefined },
+      session.leniency?.skipsKustomizeFields ? object : { ...object, metadata: { name: '' }, immutable: undefined },
     );
   const objects = renamed(
     resourcesOf({ ...session, err: (line) => session.err(line), steps: 0 }, [folder], plan),
@@ -87,7 +87,7 @@ function resourcesAt(session: Build, folders: Folders, path: string): readonly R
 
 function added(session: Workspace, known: readonly Resource[], more: readonly Resource[], path: string): Resource[] {
   const all = [...known, ...more];
-  if (session.context.skipsKustomizeFields) return all;
+  if (session.leniency?.skipsKustomizeFields) return all;
   const ids = new Set<string>();
   for (const id of all.map(({ object }) => idText(idOf(object)))) {
     if (ids.has(id))
@@ -103,7 +103,7 @@ function transformed(
   plan: Kustomization,
   resources: readonly Resource[],
 ): readonly Resource[] {
-  const isLenient = session.context.skipsKustomizeFields;
+  const isLenient = session.leniency?.skipsKustomizeFields;
   const before = patched(session, folder, plan, resources);
   if (!isLenient) checkReplicas(plan, before);
   const changed = before.map((one) => {

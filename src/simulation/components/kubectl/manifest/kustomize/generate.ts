@@ -17,7 +17,7 @@ export function withGenerated(
     ...(plan.secretGenerator ?? []).map((one) => [one, 'Secret'] as const),
   ].reduce((list, [generator, kind]) => {
     const made = generate(session, folder, plan, generator, kind);
-    return session.context.skipsKustomizeFields ? [...list, made] : absorbed(list, made, generator.behavior);
+    return session.leniency?.skipsKustomizeFields ? [...list, made] : absorbed(list, made, generator.behavior);
   }, resources);
 }
 
@@ -52,7 +52,7 @@ function generate(
     fail(
       `loading KV pairs: file sources: [${path}]: evalsymlink failure on '${folder}/${path}' : lstat ${session.context.absolutePath?.(`${folder}/${path}`) ?? path}: no such file or directory`,
     );
-  const env = generator.env && !session.context.skipsKustomizeFields ? [generator.env] : [];
+  const env = generator.env && !session.leniency?.skipsKustomizeFields ? [generator.env] : [];
   const pairs = [
     ...[...(generator.envs ?? []), ...env].flatMap((path) => lines(read(path))),
     ...(generator.files ?? []).map((spec) => fileOf(spec, read)),

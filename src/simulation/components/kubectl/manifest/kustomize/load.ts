@@ -27,7 +27,7 @@ export function refuseRemote(path: string): void {
 /** Reads a file that a kustomization names. Returns undefined if it's missing, and fails if it's outside the folder. */
 export function readBelow(session: Workspace, folder: string, path: string): string | undefined {
   const text = session.context.readFile?.(`${folder}/${path}`);
-  if (text === undefined || session.allowsAnyFile || session.context.skipsKustomizeFields) return text;
+  if (text === undefined || session.allowsAnyFile || session.leniency?.skipsKustomizeFields) return text;
   const [root, file] = [absolute(session, folder), absolute(session, `${folder}/${path}`)];
   if (!file.startsWith(root.replace(/\/?$/, '/'))) fail(`security; file '${file}' is not in or below '${root}'`);
   return text;
@@ -51,7 +51,7 @@ export function loadKustomization(session: Workspace, folder: string): Kustomiza
   if (name === undefined)
     fail(`unable to find one of 'kustomization.yaml', 'kustomization.yml' or 'Kustomization' in directory '${whole}'`);
   const text = context.readFile!(`${folder}/${name}`)!;
-  const plan = context.skipsKustomizeFields
+  const plan = session.leniency?.skipsKustomizeFields
     ? withoutLaterFields((readYaml(text) ?? {}) as Kustomization)
     : checked(session, `${folder}/${name}`, text);
   for (const [old, now] of deprecated) {

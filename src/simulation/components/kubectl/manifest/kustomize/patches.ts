@@ -25,7 +25,7 @@ export function patched(
       one.patch ??
       readBelow(session, folder, one.path ?? '') ??
       fail(`failed to get the patch file from path(${one.path}): evalsymlink failure on '${folder}/${one.path}'`);
-    if (session.context.skipsKustomizeFields)
+    if (session.leniency?.skipsKustomizeFields)
       list = applyOne(list, text, one.target && { ...one.target, annotationSelector: '' });
     else if (!one.target && Array.isArray(readYaml(text)))
       fail(

@@ -1,16 +1,14 @@
 import type { Session } from '../../session.ts';
 
 /** The files that a build reads, and where its warnings go. */
-export type Workspace = Pick<Session, 'err'> & {
-  readonly context: Pick<
-    Session['context'],
-    'readFile' | 'listFiles' | 'absolutePath' | 'onNote' | 'skipsKustomizeFields'
-  >;
-  /** A kustomization may name files outside its folder. */
-  readonly allowsAnyFile?: boolean;
-  /** If set, it's told about each field that isn't simulated, and the build continues without the field. */
-  readonly onIgnored?: (file: string, field: string) => void;
-};
+export type Workspace = Pick<Session, 'err'> &
+  Partial<Pick<Session, 'leniency'>> & {
+    readonly context: Pick<Session['context'], 'readFile' | 'listFiles' | 'absolutePath' | 'onNote'>;
+    /** A kustomization may name files outside its folder. */
+    readonly allowsAnyFile?: boolean;
+    /** If set, it's told about each field that isn't simulated, and the build continues without the field. */
+    readonly onIgnored?: (file: string, field: string) => void;
+  };
 
 /** The inputs of a ConfigMap or Secret generator. */
 export interface Generator {
