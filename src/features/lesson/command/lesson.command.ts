@@ -3,6 +3,8 @@ import { join } from 'node:path';
 import { parseArgs } from 'node:util';
 import type { Command } from '../../../hosts/node/command.ts';
 import { print as printLines } from '../../../hosts/node/print.ts';
+import { decodeFile } from '../../../protocol/text/decode-file.ts';
+import { textProblemMessage } from '../../../protocol/text/text-problem.ts';
 import type { Images } from '../logic/format/images.ts';
 import { problemMessage, type Parsed } from '../logic/format/problems.ts';
 import { lessonFor } from '../logic/student.ts';
@@ -18,7 +20,7 @@ import type { Finding } from '../logic/review/finding.ts';
 import { reviewFile } from '../logic/review/review.ts';
 import { isInCourse, missingSentences } from './course-rules.ts';
 import { withImagesBeside } from './image-folder.ts';
-import { markdownPath, textOf } from './lesson-file.ts';
+import { bytesOf, markdownPath, textOf } from './lesson-file.ts';
 
 const USAGE =
   'usage: kubeglass lesson check [--verbose] [--seed N] [--student NAME] [--task ID] [--solutions-only] FILE…';
@@ -74,7 +76,8 @@ function checkFile(
   report: (waiting: Waiting) => void,
 ): readonly Finding[] {
   try {
-    const text = textOf(path);
+    const { text, problem } = decodeFile(bytesOf(path));
+    if (problem) return [{ line: problem.line, message: textProblemMessage(problem) }];
     const lesson = readLesson(text);
     if (!lesson.ok && lesson.problems[0]!.reason === 'isTranslation') return checkTranslation(path, text);
     const reviewed = review(path, text, readLesson);

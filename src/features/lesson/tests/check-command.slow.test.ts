@@ -127,8 +127,8 @@ test('a permanent `keep` stays broken, and `until` ends one', () => {
 });
 
 test.each([
-  [new Uint8Array(1_000_000), 'the file is larger than 256 KB'],
-  [Uint8Array.of(0xb0, 0xa1, 0xff), `${join(folder, 'a.md')}: Line 1 isn't UTF-8 text`],
+  [new Uint8Array(1_000_000).fill(97), 'the file is larger than 256 KB'],
+  [Uint8Array.of(0xb0, 0xa1, 0xff), "Line 1 isn't UTF-8 text"],
 ])('file %# is refused', (bytes, message) => {
   expect(check(bytes)).toEqual({ code: 1, output: expect.stringContaining(`a.md:1: ${message}`) });
 });
