@@ -82,7 +82,7 @@ const rules: Readonly<Record<string, Rule>> = {
   },
   links: {
     use: 'exportLink, CheckedLink or useShareLink, and list the link in tests/exports.tsx',
-    pattern: /(?<!function )\b(shareLink|encodeShareLink|lessonLink|handInLink|questionAddress)\(/,
+    pattern: /(?<!function )\b(shareLink|lessonLink|handInLink|questionAddress)\(/,
     onlyIn: ['app/export/share-address.ts'],
   },
 };

@@ -1,6 +1,6 @@
 import type { Locator, Page } from 'playwright-core';
 import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest';
-import { encodeShareLink } from '../../src/app/state/session/share-link.ts';
+import { encodeShareLink } from '../harness/share-link.ts';
 import { defaultTopology, workers, type LoggedCommand, type Topology } from '../../src/protocol/index.ts';
 import { CURRENT_REVISION } from '../../src/protocol/sessions/revision.ts';
 import { nginxDeployment } from '../harness/manifests.ts';

@@ -49,7 +49,7 @@ const CONFIG_MAPS = '/api/v1/namespaces/default/configmaps';
 describe('the HTTP door', () => {
   test('tells what it serves', async () => {
     expect((await ask('GET', '/healthz')).body.text).toBe('ok');
-    expect((await ask('GET', '/version')).body).toMatchObject({ major: '1', minor: '32' });
+    expect((await ask('GET', '/version')).body).toMatchObject({ major: '1', minor: '37' });
     const apps = (await ask('GET', '/apis/apps/v1')).body;
     expect(apps.resources.map((one: { name: string }) => one.name)).toContain('deployments/scale');
     const aggregated = await ask('GET', '/apis', undefined, {

@@ -56,7 +56,7 @@ describe('serve', () => {
   const scenario = ['--scenario', released('scenario.yaml')];
   test.each([
     [[], '1.37'],
-    [['--nodes', '3'], '1.32'],
+    [['--nodes', '3'], '1.37'],
     [scenario, '1.32'],
     [['--kubernetes-version', '1.34'], '1.34'],
     [['--nodes', '3', '--kubernetes-version', 'v1.36'], '1.36'],

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { leaveActivity, stayInCluster } from '../../src/app/state/activities/activity-switch.ts';
 import { readProgress, SavedProgress } from '../../src/features/lesson/page/progress/progress.ts';
 import { Session } from '../../src/app/state/session/index.ts';
-import { encodeShareLink } from '../../src/app/state/session/share-link.ts';
+import { encodeShareLink } from '../harness/share-link.ts';
 import { Draft } from '../../src/app/state/storage/draft.ts';
 import { readyStories } from '../../src/features/story/page/ready.ts';
 import { freshSession } from '../../src/protocol/index.ts';

@@ -1,7 +1,7 @@
 import { openDB } from 'idb';
 import { describe, expect, test, vi } from 'vitest';
 import { leaveActivity, stayInCluster } from '../../src/app/state/activities/activity-switch.ts';
-import { encodeShareLink } from '../../src/app/state/session/share-link.ts';
+import { encodeShareLink } from '../harness/share-link.ts';
 import { readyStories } from '../../src/features/story/page/ready.ts';
 import { MAX_BRANCHES } from '../../src/protocol/sessions/excess.ts';
 import { freshSession, shop } from '../../src/protocol/index.ts';

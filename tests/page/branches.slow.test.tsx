@@ -1,7 +1,7 @@
 import { fireEvent, screen, waitFor } from '@testing-library/react';
 import { expect, test } from 'vitest';
 import { store } from '../../src/app/state/index.ts';
-import { encodeShareLink } from '../../src/app/state/session/share-link.ts';
+import { encodeShareLink } from '../harness/share-link.ts';
 import { workers } from '../../src/protocol/index.ts';
 import { CURRENT_REVISION } from '../../src/protocol/sessions/revision.ts';
 import { openApp, phone } from '../harness/app.tsx';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { store } from '../../src/app/state/index.ts';
-import { encodeShareLink } from '../../src/app/state/session/share-link.ts';
+import { encodeShareLink } from '../harness/share-link.ts';
 import { shop } from '../../src/protocol/index.ts';
 import { openApp } from '../harness/app.tsx';
 import { captionShows, press, region, shows } from '../harness/app/find.ts';

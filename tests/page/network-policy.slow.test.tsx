@@ -1,6 +1,6 @@
 import { screen, within } from '@testing-library/react';
 import { expect, test } from 'vitest';
-import { encodeShareLink } from '../../src/app/state/session/share-link.ts';
+import { encodeShareLink } from '../harness/share-link.ts';
 import { shop } from '../../src/protocol/index.ts';
 import { openApp } from '../harness/app.tsx';
 import { click, find, inspector, press, region, shows } from '../harness/app/find.ts';

@@ -1,6 +1,6 @@
 import { screen, within } from '@testing-library/react';
 import { expect, test } from 'vitest';
-import { encodeShareLink } from '../../src/app/state/session/share-link.ts';
+import { encodeShareLink } from '../harness/share-link.ts';
 import { store } from '../../src/app/state/index.ts';
 import { shop } from '../../src/protocol/index.ts';
 import { openApp } from '../harness/app.tsx';

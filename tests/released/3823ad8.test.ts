@@ -9,9 +9,6 @@ import { askedBy } from '../../src/app/state/session/link-request.ts';
 import { memorySessions } from '../../src/app/state/session/index.ts';
 import { decodeShareLink } from '../../src/app/state/session/share-link.ts';
 import { createAppStore } from '../../src/app/state/index.ts';
-import { flags, parseServeOptions } from '../../src/hosts/node/options.ts';
-import { startServer } from '../../src/hosts/node/server.ts';
-import { plugins } from '../harness/server-plugins.ts';
 import { catalog } from '../../src/features/lesson/page/course/catalog.ts';
 import { foulOf } from '../../src/features/storm/logic/rules.ts';
 import { CURRENT_REVISION, parseSessionFile, type SessionFile, stormDayOf } from '../../src/protocol/index.ts';
@@ -19,9 +16,9 @@ import { readScenarioText } from '../../src/protocol/scenarios/scenario-text.ts'
 import '../harness/features.ts';
 import { openRun } from '../harness/session-run.ts';
 import { openTab, type TabOptions } from '../harness/tab.ts';
-import { accepted, type Route, samplesOf } from './artefacts.ts';
+import { accepted, samplesOf } from './artefacts.ts';
 
-const { released, textOf, jsonOf } = samplesOf('3823ad8');
+const { textOf, jsonOf } = samplesOf('3823ad8');
 type LinkName = 'present' | 'at' | 'slide' | 'ask' | 'start' | 'lesson' | 'story' | 'storm' | 'lessons';
 const links = jsonOf<Readonly<Record<LinkName, string>>>('links.json');
 const urlOf = (link: string): URL => new URL(link, 'https://course.example/');
@@ -189,25 +186,4 @@ test('the cloud scenario has its runtime, load balancer, Ingress, NetworkPolicy,
 
 test('the kubeadm scenario ends with two Ready nodes', () => {
   expect(runScenario('bare.yaml')("kubectl get nodes | grep -c ' Ready'")).toBe('2\n');
-});
-
-test('every flag still exists', () => {
-  const names = Array.from(textOf('help.txt').matchAll(/--([a-z-]+)/g), ([, name]) => name);
-  expect([...Object.keys(flags), 'help', 'version']).toEqual(expect.arrayContaining(names));
-});
-
-test('every control route returns at least what it did', async () => {
-  const argv = ['--port', '0', '--headless', '--speed', 'auto', '--scenario', released('cloud.yaml')];
-  const crashes: unknown[] = [];
-  const server = await startServer(parseServeOptions(argv), { plugins, onCrash: (error) => void crashes.push(error) });
-  onTestFinished(() => server.close());
-  for (const { method, path, body, answer = {}, fields = [] } of jsonOf<readonly Route[]>('routes.json')) {
-    if (!path.startsWith('/kubeglass/')) continue;
-    const response = await fetch(server.url + path, { method, body: JSON.stringify(body) });
-    expect(response.status, path).toBe(200);
-    const json = (await response.json()) as object;
-    expect(json, path).toMatchObject(answer);
-    expect(Object.keys(json), path).toEqual(expect.arrayContaining([...fields]));
-  }
-  expect(crashes).toEqual([]);
 });

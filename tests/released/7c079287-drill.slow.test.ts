@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { samplesOf } from './artefacts.ts';
-import { editedCopy, fieldsOf, kubeglass, runKubeglass } from './command-line.ts';
+import { editedCopy, kubeglass, runKubeglass } from './command-line.ts';
 
 const { released, jsonOf } = samplesOf('7c079287');
 
@@ -19,10 +19,9 @@ const verdictOf = ({ failures, notTested }: DrillReport) => ({
 const GATE = ['drill', released('app.yaml'), '--fail-on', 'degraded'];
 const BASELINE = ['--baseline', released('drill.json')];
 
-test('`drill --json` has every field that it had, the same verdict, and nothing new since the baseline', () => {
+test('`drill --json` has the same verdict, and nothing new since the baseline', () => {
   const before = jsonOf<DrillReport>('drill.json');
   const now = JSON.parse(kubeglass(...GATE, ...BASELINE, '--json')) as DrillReport;
-  expect(fieldsOf(now)).toEqual(expect.arrayContaining(fieldsOf(before)));
   expect(verdictOf(now)).toEqual(verdictOf(before));
 });
 

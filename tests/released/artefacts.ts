@@ -45,15 +45,6 @@ export function firstRowOf(csv: string): Record<string, string> {
   return Object.fromEntries(columns!.map((column, at) => [column, cells![at]!]));
 }
 
-/** A request in routes.json, with values (`answer`) and field names (`fields`) that the response must have. */
-export interface Route {
-  readonly method: string;
-  readonly path: string;
-  readonly body?: object;
-  readonly answer?: object;
-  readonly fields?: readonly string[];
-}
-
 /**
  * What a session showed in the release. No test compares the sample's `stateHash`, because the simulation may have been
  * corrected since then.
@@ -66,18 +57,8 @@ export interface Shown {
   readonly objects: readonly string[];
 }
 
-/** The control API's responses by request, and the messages that the server sent to a page. */
-export interface Served {
-  readonly viewerTypes: readonly string[];
-  readonly viewerAnswers: Readonly<Record<string, readonly [about: string, keys: readonly string[]]>>;
-  readonly viewerResults: Readonly<Record<string, readonly [exitCode: number, stdout: string, stderr: string]>>;
-  readonly kubeconfig: string;
-  readonly [request: string]: unknown;
-}
-
 export const expected = jsonOf<
   Readonly<Record<'share-link' | 'served-session-file' | 'scenario', Shown>> & {
     readonly objects: { readonly exitCode: number; readonly stdout: string; readonly stderr: string };
-    readonly serve: Served;
   }
 >('expected.json');

@@ -35,13 +35,6 @@ export function gradesOf(homework: string, handIns: string): string {
   return readFileSync(csv, 'utf8');
 }
 
-/** The path and type of every value, such as `.failures[].kind: string`. */
-export function fieldsOf(value: unknown, path = ''): string[] {
-  if (Array.isArray(value)) return value.flatMap((one) => fieldsOf(one, `${path}[]`));
-  if (typeof value !== 'object' || value === null) return [`${path}: ${typeof value}`];
-  return Object.entries(value).flatMap(([key, one]) => fieldsOf(one, `${path}.${key}`));
-}
-
 /** Returns the path of a temporary copy of a sample, with one replacement. */
 export const editedCopy = (path: string, from: string, to: string): string =>
   fileWith(basename(path), readFileSync(path, 'utf8').replace(from, to));

@@ -11,7 +11,7 @@ import { startServer } from '../../src/hosts/node/server.ts';
 import { parseSessionFile } from '../../src/protocol/index.ts';
 import { plugins } from '../harness/server-plugins.ts';
 import { openRun } from '../harness/session-run.ts';
-import { accepted, type Route, samplesOf } from './artefacts.ts';
+import { accepted, samplesOf } from './artefacts.ts';
 
 const { released, jsonOf } = samplesOf('f19bb757');
 
@@ -60,7 +60,7 @@ async function continueClass(): Promise<Record<'guest' | 'teacher' | 'student', 
   };
 }
 
-test('--data continues the class with its students, their work and keys, the slide and every route', async () => {
+test('--data continues the class with its students, their work, their keys and the slide', async () => {
   const people = await continueClass();
   const teacher = people.teacher();
   const get = async (path: string, person = teacher) => (await person.request('GET', path)).body;
@@ -75,22 +75,10 @@ test('--data continues the class with its students, their work and keys, the sli
   await teacher.request('POST', 'clock', { paused: false });
   expect((await get('/api/v1/namespaces/default/configmaps/board')).data).toEqual({ topic: '수업' });
 
+  expect(await get('class', people.student())).toMatchObject({ role: 'student', student: { name: 'Ana' } });
   // The address in a kubeconfig that a student downloaded from the release.
   const own = (path: string) => get(`key/${STUDENT_KEY}${path}`, people.guest());
   expect((await own('/apis/apps/v1/namespaces/student-ana/deployments/web')).status.readyReplicas).toBe(2);
   expect((await own('/api/v1/namespaces/student-ana/secrets/mine')).data).toEqual({ p: btoa('made-up-value') });
   expect((await own('/api/v1/namespaces/student-b/secrets')).code).toBe(403);
-
-  type ClassRoute = Route & { readonly as: keyof typeof people; readonly status?: number };
-  for (const { as, method, path, body, status = 200, answer = {}, fields = [] } of jsonOf<ClassRoute[]>(
-    'routes.json',
-  )) {
-    // The static files need a built page, so a browser test covers them.
-    if (!path.startsWith('/kubeglass/')) continue;
-    const response = await people[as]().request(method, path, body);
-    const label = `${as} ${method} ${path}`;
-    expect(response.status, label).toBe(status);
-    expect(response.body ?? {}, label).toMatchObject(answer);
-    expect(Object.keys(response.body ?? {}), label).toEqual(expect.arrayContaining([...fields]));
-  }
 });

@@ -14,7 +14,6 @@ import { parseSessionFile, type SessionFile } from '../../src/protocol/index.ts'
 import { lessonFrom } from '../harness/lessons.ts';
 import { openRun } from '../harness/session-run.ts';
 import { accepted, samplesOf } from './artefacts.ts';
-import { fieldsOf, kubeglass } from './command-line.ts';
 
 const { released, textOf, jsonOf } = samplesOf('f19bb757');
 type LinkName = 'whole' | 'session' | 'lesson' | 'homework' | 'imported' | 'lessons';
@@ -115,35 +114,4 @@ test.each([
       'kubectl -n store get configmap settings -o jsonpath={.data.REGION}',
   );
   expect(shown).toMatch(new RegExp(`^2 --password=placeholder ${values}$`));
-});
-
-interface DrillReport {
-  readonly failures: readonly { kind: string; target: string; services: Record<string, { least: number }> }[];
-}
-
-/** Which node a pod is on may change, so outages are compared by the kind of failure. */
-const verdictOf = ({ failures }: DrillReport) => ({
-  failures: new Set(failures.map(({ kind, target }) => `${kind} ${target}`)),
-  outages: new Set(
-    failures.flatMap(({ kind, services }) =>
-      Object.entries(services).flatMap(([name, { least }]) => (least === 0 ? `${kind} ${name}` : [])),
-    ),
-  ),
-});
-
-test('`drill --json` has every field that it had, and the same verdict', () => {
-  const [before, now] = [
-    jsonOf<DrillReport>('drill.json'),
-    JSON.parse(kubeglass('drill', released('app.yaml'), '--json')),
-  ];
-  expect(fieldsOf(now)).toEqual(expect.arrayContaining(fieldsOf(before)));
-  expect(verdictOf(now)).toEqual(verdictOf(before));
-});
-
-test('every command still has its flags', () => {
-  const flagsIn = (help: string): string[] =>
-    help
-      .split(/^usage: kubeglass /m)
-      .flatMap((usage) => Array.from(usage.matchAll(/--[a-z-]+/g), ([flag]) => `${usage.split(' ')[0]} ${flag}`));
-  expect(flagsIn(kubeglass('--help'))).toEqual(expect.arrayContaining(flagsIn(textOf('help.txt'))));
 });

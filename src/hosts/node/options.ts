@@ -1,7 +1,6 @@
 import { parseArgs } from 'node:util';
 import {
   freshSession,
-  IMPLIED_VERSION,
   type KubernetesVersion,
   kubernetesVersions,
   LATEST_VERSION,
@@ -161,12 +160,12 @@ function sessionOf({ scenario, seed, nodes, zones, 'kubernetes-version': name }:
 /**
  * Worker nodes named from node-0, and a control plane without a Node. With a count, the nodes are hollow. Without one,
  * there are three that pull images and run programs, with the storage and metrics of the page's default cluster.
- * With a count, the default version is 1.32, which existing scripts rely on. Throws UsageError if `zones` is empty.
+ * Throws UsageError if `zones` is empty.
  */
 export function worldOf(
   count: number | undefined,
   zones: readonly string[] = ['zone-a', 'zone-b', 'zone-c'],
-  kubernetesVersion = count === undefined ? LATEST_VERSION : IMPLIED_VERSION,
+  kubernetesVersion = LATEST_VERSION,
 ): Topology {
   if (zones.length === 0) throw new UsageError('--zones: requires at least one zone');
   const size = count === undefined ? { count: 3, storage: true, metrics: true } : { count, hollow: true };

@@ -27,7 +27,8 @@ export class ServedCluster {
 
   /** Replaces Date.now() until `close()`, so there can be only one in a process. */
   static async create(): Promise<ServedCluster> {
-    const options = parseServeOptions(['--headless', '--port', '0', '--nodes', '1', '--speed', '1'])!;
+    const flags = ['--nodes', '1', '--kubernetes-version', '1.32'];
+    const options = parseServeOptions(['--headless', '--port', '0', '--speed', '1', ...flags])!;
     const server = await startServer(options, {
       onCrash: (error) => {
         throw error;

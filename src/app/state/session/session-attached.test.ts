@@ -102,7 +102,7 @@ test('who may only look is told so', () => {
 });
 
 test('a share link stands alone', async () => {
-  const { encodeShareLink } = await import('./share-link.ts');
+  const { encodeShareLink } = await import('../../../../tests/harness/share-link.ts');
   const { session, wires, workers } = open(encodeShareLink(freshSession('linked')));
   await expect.poll(() => workers).toEqual([{ type: 'start', session: freshSession('linked') }]);
   expect([wires.length, session.isServed]).toEqual([0, false]);

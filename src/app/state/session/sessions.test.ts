@@ -161,7 +161,7 @@ test('what is said before there is a world is said to the first one, after it wa
 
 test('a link opened in a page that has a session takes a place of its own', async () => {
   vi.useRealTimers();
-  const { encodeShareLink } = await import('./share-link.ts');
+  const { encodeShareLink } = await import('../../../../tests/harness/share-link.ts');
   const { session, saved, ready } = await opened();
   ready(0);
   await session.saveNow();

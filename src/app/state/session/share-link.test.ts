@@ -8,7 +8,8 @@ import {
   workers,
   type SessionFile,
 } from '../../../protocol/index.ts';
-import { decodeShareLink, encodeShareLink, shareLink } from './share-link.ts';
+import { encodeShareLink } from '../../../../tests/harness/share-link.ts';
+import { decodeShareLink, shareLink } from './share-link.ts';
 
 const session: SessionFile = {
   version: 1,

@@ -1,7 +1,7 @@
 import { fromBase64url, toBase64url } from '@exodus/bytes/base64.js';
 import { deflateSync, strFromU8, strToU8 } from 'fflate';
 import type { Checked, SessionFile } from '../../../protocol/index.ts';
-import { inflate, packText } from '../../../protocol/text/packed-text.ts';
+import { inflate } from '../../../protocol/text/packed-text.ts';
 import { parseSessionFile } from '../../../protocol/sessions/session-file.ts';
 import { linkDictionary } from './link-dictionary.ts';
 
@@ -34,11 +34,6 @@ export async function shareLink(session: SessionFile): Promise<string | undefine
 async function deflateAside(bytes: Uint8Array<ArrayBuffer>): Promise<Uint8Array> {
   const packed = new Blob([bytes]).stream().pipeThrough(new CompressionStream('deflate-raw'));
   return new Uint8Array(await new Response(packed).arrayBuffer());
-}
-
-/** Encodes a link in the first release's format. */
-export function encodeShareLink(session: SessionFile): string {
-  return PREFIX + packText(JSON.stringify(session));
 }
 
 /** Decodes the session in a link. Returns errors instead of throwing them. */

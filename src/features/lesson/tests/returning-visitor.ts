@@ -2,7 +2,7 @@
 import { waitFor } from '@testing-library/react';
 import { expect } from 'vitest';
 import { pageState, store } from '../../../app/state/index.ts';
-import { encodeShareLink } from '../../../app/state/session/share-link.ts';
+import { encodeShareLink } from '../../../../tests/harness/share-link.ts';
 import { lessonLink } from '../page/editor/link.ts';
 import { shownRun } from '../page/graded/shown.ts';
 import graded from './graded-example.md?raw';

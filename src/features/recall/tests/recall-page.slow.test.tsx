@@ -11,7 +11,7 @@ const guide = (): HTMLElement => document.querySelector('.guide')!;
 const keys = (text: string) => userEvent.keyboard(text, { delay: null });
 const missed = (...all: string[]) => ({
   finished: {},
-  review: Object.fromEntries(all.map((key, at) => [key, { missed: true, atMs: at + 1, values: {} }])),
+  review: Object.fromEntries(all.map((key, at) => [key, { missed: true, atMs: at + 1 }])),
 });
 
 /** Presses keys, and waits until the list has this many steps and the stage has played them. */

@@ -9,7 +9,7 @@ export function recordAttempt(key: string, isCorrect: boolean): void {
   if (isCorrect && !earlier?.missed) return;
   // The latest record wins a merge, even if another device's clock was ahead.
   const atMs = Math.max(Date.now(), (earlier?.atMs ?? 0) + 1);
-  saveProgress({ finished: {}, review: { [key]: { missed: !isCorrect, atMs, values: {} } } });
+  saveProgress({ finished: {}, review: { [key]: { missed: !isCorrect, atMs } } });
 }
 
 /**

@@ -4,7 +4,7 @@ import { mergeProgress, progressText, readProgress } from './progress.ts';
 const finished = { probes: { right: 1, of: 1 } };
 const withAttempt = (missed: boolean, atMs: number) => ({
   finished,
-  review: { 'probes/restarted': { missed, atMs, values: {} } },
+  review: { 'probes/restarted': { missed, atMs } },
 });
 
 test('a question that was reviewed stays reviewed when an older copy of the progress is merged', () => {

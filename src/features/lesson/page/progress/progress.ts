@@ -1,5 +1,4 @@
 import { createStore, type StoreApi } from 'zustand/vanilla';
-import type { Values } from '../../logic/values.ts';
 import { keep, store } from '../../../../app/state/index.ts';
 import { StorageWarning } from '../../../../app/state/storage/storage-warning.ts';
 import { StoredWork } from '../../../../app/state/storage/stored-work.ts';
@@ -14,8 +13,6 @@ export interface Finish {
 interface Attempt {
   readonly missed: boolean;
   readonly atMs: number;
-  /** Empty, because a review plays the lesson again. Earlier releases reject an entry without it. */
-  readonly values: Values;
 }
 
 export interface Progress {
@@ -36,8 +33,8 @@ const isFinish = (value: unknown): value is Finish => {
 };
 
 function isAttempt(value: unknown): value is Attempt {
-  const { missed, atMs, values } = (value ?? {}) as Partial<Attempt>;
-  return typeof missed === 'boolean' && isCount(atMs) && values instanceof Object;
+  const { missed, atMs } = (value ?? {}) as Partial<Attempt>;
+  return typeof missed === 'boolean' && isCount(atMs);
 }
 
 /** Leaves out damaged entries, which aren't worth losing the finished lessons for. */
