@@ -179,14 +179,16 @@ const scripts: Plugin = {
 };
 
 /**
- * The modules of protocol and read-cluster have no side effects, so unused exports, such as a validator next to a type,
- * can be dropped. Neither have the files that list a feature's exports, so importing one name doesn't load the others.
+ * The modules of protocol, read-cluster, yaml and the simulation have no side effects, except the two that provide lazy
+ * modules. So unused exports, such as a validator next to a type, can be dropped. Neither have the files that list a
+ * feature's exports, so importing one name doesn't load the others.
  */
 const treeshake = {
-  // Radix names each of its functions with this call, which would keep the unused ones.
-  manualPureFunctions: ['__name'],
+  // These calls would keep unused functions: Radix names each with the first, and @exodus/bytes builds with the second.
+  manualPureFunctions: ['__name', 'fromBase32wrap'],
   moduleSideEffects: [
-    { test: /\/src\/(protocol|read-cluster)\//, sideEffects: false },
+    { test: /\/src\/(protocol|read-cluster|yaml)\//, sideEffects: false },
+    { test: /\/src\/simulation\/(?!.*\/(preload|every-version)\.ts$)/, sideEffects: false },
     { test: /\/src\/features\/\w+\/(logic|page)\/(\w+\/)?index\.ts$/, sideEffects: false },
   ],
 };

@@ -83,12 +83,17 @@ export const importTable: readonly Room[] = [
     typesOnly: shown,
     packages: [],
   },
-  { room: 'simulation/components/kubectl', mayImport: world, typesOnly: shown, packages: [...types, 'yargs-parser'] },
+  {
+    room: 'simulation/components/kubectl',
+    mayImport: world,
+    typesOnly: shown,
+    packages: [...types, 'yargs-parser', 'leven'],
+  },
   // Like the real one, Helm is built on kubectl's libraries.
   {
     room: 'simulation/components/helm',
     mayImport: [...world, 'simulation/components/kubectl'],
-    packages: [...types, 'fflate', 'semver'],
+    packages: [...types, 'adler-32', 'fflate', 'semver'],
   },
   { room: 'simulation/components/*', mayImport: world, typesOnly: shown, packages: types },
   { room: 'simulation/outside/*', mayImport: world, typesOnly: shown, packages: types },
@@ -161,7 +166,7 @@ export const importTable: readonly Room[] = [
       'protocol',
       'yaml',
     ],
-    packages: [...ui, ...editor, 'js-yaml', 'uqr'],
+    packages: [...ui, ...editor, 'js-yaml', 'uqr', 'diff'],
   },
   // English that a command prints too is in the feature's logic.
   { room: 'features/*/text', mayImport: ['app/i18n', 'features/*/logic'], packages: [] },

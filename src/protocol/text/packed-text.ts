@@ -1,3 +1,4 @@
+import { concatBytes } from '@noble/hashes/utils.js';
 import { fromBase64url, toBase64url } from '@exodus/bytes/base64.js';
 import { deflateSync, Inflate, strFromU8, strToU8 } from 'fflate';
 
@@ -29,11 +30,5 @@ export function inflate(bytes: Uint8Array, maxBytes: number, dictionary?: Uint8A
   for (let at = 0; at < bytes.length; at += 4_096)
     stream.push(bytes.subarray(at, at + 4_096), at + 4_096 >= bytes.length);
   if (!ended) throw new RangeError('cut short');
-  const whole = new Uint8Array(length);
-  let at = 0;
-  for (const part of parts) {
-    whole.set(part, at);
-    at += part.length;
-  }
-  return whole;
+  return concatBytes(...parts);
 }

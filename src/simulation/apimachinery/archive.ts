@@ -8,7 +8,6 @@ export interface ArchiveMember {
 }
 
 export const BLOCK = 512;
-const MODE = { file: '0000644', directory: '0000755' };
 
 /**
  * Packs members into the content of a tar archive. A name over 99 bytes gets GNU's long-name header.
@@ -26,27 +25,15 @@ function pack(member: ArchiveMember): string {
 
 function packEntry({ path, isDirectory, content }: ArchiveMember, type: string): string {
   const size = isDirectory ? 0 : byteLength(content);
-  const parts = [
-    padded(isDirectory ? `${path}/` : path, 100),
-    `${isDirectory ? MODE.directory : MODE.file}\0`,
-    '0000000\0',
-    '0000000\0',
-    `${octal(size, 11)}\0`,
-    `${octal(0, 11)}\0`,
-    '        ',
-    type,
-    padded('', 100),
-    'ustar\0',
-    '00',
-    padded('root', 32),
-    padded('root', 32),
-    padded('', 16),
-    padded('', 167),
-  ];
-  const sum = bytesOfContent(parts.join('')).reduce((total, byte) => total + byte, 0);
-  parts[6] = `${octal(sum, 6)}\0 `;
-  return `${parts.join('')}${isDirectory ? '' : content}${'\0'.repeat((BLOCK - (size % BLOCK)) % BLOCK)}`;
+  const name = padded(isDirectory ? `${path}/` : path, 100);
+  const [mode, uid, gid, mtime] = [isDirectory ? 0o755 : 0o644, 0, 0, 0];
+  const start = name + octal(mode, 8) + octal(uid, 8) + octal(gid, 8) + octal(size, 12) + octal(mtime, 12);
+  const end = `${type}${padded('', 100)}${padded('ustar', 6)}00${padded('root', 32)}root`;
+  // The checksum's own field counts as spaces.
+  const sum = bytesOfContent(start + ' '.repeat(8) + end).reduce((total, byte) => total + byte, 0);
+  const header = padded(`${start}${octal(sum, 7)} ${end}`, BLOCK);
+  return header + (isDirectory ? '' : content) + '\0'.repeat((BLOCK - (size % BLOCK)) % BLOCK);
 }
 
-const octal = (value: number, digits: number): string => value.toString(8).padStart(digits, '0');
+const octal = (value: number, bytes: number): string => `${value.toString(8).padStart(bytes - 1, '0')}\0`;
 const padded = (text: string, bytes: number): string => text + '\0'.repeat(Math.max(0, bytes - byteLength(text)));

@@ -10,3 +10,6 @@ export function bytesOfBase64(text: string): Uint8Array {
 }
 
 export const decodeBase64 = (text: string): string => contentOf(bytesOfBase64(text));
+
+export const pemOf = (label: string, content: string): string =>
+  `-----BEGIN ${label}-----\n${encodeBase64(content).replace(/.{1,64}/g, '$&\n')}-----END ${label}-----\n`;

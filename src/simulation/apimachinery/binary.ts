@@ -52,7 +52,10 @@ export const joinBytes = (content: string): string =>
 
 export const byteLength = (content: string): number => bytesOfContent(content).length;
 
-/** Content as a terminal, JSON or YAML shows it, with U+FFFD for bytes that aren't valid UTF-8. */
+/**
+ * Content as a terminal, JSON or YAML shows it, with U+FFFD for bytes that aren't valid UTF-8. Differs: a terminal
+ * shows a character as invalid if its bytes come in separate writes.
+ */
 export const readableText = (content: string): string =>
   hasRawBytes(content) ? utf8toStringLoose(bytesOfContent(content)) : content;
 

@@ -1,6 +1,7 @@
 import { toBase64url } from '@exodus/bytes/base64.js';
 import { hmac } from '@noble/hashes/hmac.js';
 import { sha256 } from '@noble/hashes/sha2.js';
+import { readJson } from './json-syntax.ts';
 import { decodeBase64 } from './base64.ts';
 import { bytesOfContent } from './binary.ts';
 
@@ -20,12 +21,8 @@ export function signToken(claims: object, key: string): string {
 export function readToken(token: string): Readonly<Record<string, unknown>> | undefined {
   const parts = token.split('.');
   if (parts.length !== 3 || /[^\w-]/.test(parts[1])) return undefined;
-  try {
-    const claims: unknown = JSON.parse(decodeBase64(parts[1]));
-    return typeof claims === 'object' && claims !== null ? (claims as Record<string, unknown>) : undefined;
-  } catch {
-    return undefined;
-  }
+  const read = readJson(decodeBase64(parts[1]));
+  return 'value' in read && read.value instanceof Object ? (read.value as Record<string, unknown>) : undefined;
 }
 
 /** Returns a token's claims if it was signed with `key`, or undefined otherwise. */

@@ -1,7 +1,12 @@
+/** FNV-1a of a string's UTF-16 code units, as an unsigned 32-bit number. */
+export function hashUnits(text: string, hash = 0x811c9dc5): number {
+  for (let i = 0; i < text.length; i++) hash = Math.imul(hash ^ text.charCodeAt(i), 0x01000193);
+  return hash >>> 0;
+}
+
 /** Mixes a string into a 32-bit seed word; different `salt`s give independent words. */
 function seedWord(text: string, salt: number): number {
-  let hash = 0x811c9dc5 ^ salt;
-  for (let i = 0; i < text.length; i++) hash = Math.imul(hash ^ text.charCodeAt(i), 0x01000193);
+  let hash = hashUnits(text, 0x811c9dc5 ^ salt);
   hash ^= hash >>> 16;
   hash = Math.imul(hash, 0x85ebca6b);
   hash ^= hash >>> 13;

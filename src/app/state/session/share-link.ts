@@ -1,3 +1,4 @@
+import { concatBytes } from '@noble/hashes/utils.js';
 import { fromBase64url, toBase64url } from '@exodus/bytes/base64.js';
 import { deflateSync, strFromU8, strToU8 } from 'fflate';
 import type { Checked, SessionFile } from '../../../protocol/index.ts';
@@ -25,7 +26,7 @@ export async function shareLink(session: SessionFile): Promise<string | undefine
   const bytes = strToU8(JSON.stringify(session));
   if (bytes.length > MAX_BYTES) return undefined;
   if (bytes.length <= SHORT_BYTES)
-    return SHORT_PREFIX + toBase64url(withSum(bytes, deflateSync(bytes, { level: 9, dictionary })));
+    return SHORT_PREFIX + toBase64url(concatBytes(sumOf(bytes), deflateSync(bytes, { level: 9, dictionary })));
   const packed = await deflateAside(bytes);
   // Base64 encodes three bytes as four characters.
   return packed.length > (LONGEST * 3) / 4 ? undefined : PREFIX + toBase64url(packed);
@@ -64,19 +65,12 @@ function unfoldShort(code: string): unknown {
   }
 }
 
-/** Prefixes the compressed data with the Fletcher checksum of the original bytes. */
-function withSum(bytes: Uint8Array, packed: Uint8Array): Uint8Array {
-  const whole = new Uint8Array(packed.length + 2);
-  whole.set(sumOf(bytes));
-  whole.set(packed, 2);
-  return whole;
-}
-
-function sumOf(bytes: Uint8Array): [number, number] {
+/** The Fletcher checksum, which comes before the compressed data. */
+function sumOf(bytes: Uint8Array): Uint8Array {
   let [low, high] = [0, 0];
   for (const byte of bytes) {
     low = (low + byte) % 255;
     high = (high + low) % 255;
   }
-  return [high, low];
+  return Uint8Array.of(high, low);
 }

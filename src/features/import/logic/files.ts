@@ -1,3 +1,4 @@
+import { contentOfStored } from '../../../simulation/apimachinery/binary.ts';
 import { renderChart } from './charts.ts';
 import {
   type ImportFile,
@@ -107,7 +108,7 @@ const filesIn = (files: readonly ImportFile[], folder: string): ReadonlyMap<stri
   new Map(
     files
       .filter(({ path }) => isBelow(path, folder))
-      .map(({ path, text }) => [normalize(path).slice(folder === '.' ? 0 : folder.length + 1), text]),
+      .map(({ path, text }) => [normalize(path).slice(folder === '.' ? 0 : folder.length + 1), contentOfStored(text)]),
   );
 
 function fieldsOf(text: string): Kustomization {
@@ -133,7 +134,7 @@ function build(
   const readFile = (name: string): string | undefined => {
     const file = byPath.get(normalize(name));
     if (file) onRead(file);
-    return file?.text;
+    return file && contentOfStored(file.text);
   };
   const path = normalize(`${folder}/kustomization.yaml`);
   try {

@@ -1,3 +1,4 @@
+import { contentOfByte, joinBytes } from '../binary.ts';
 import type { Budget } from './budget.ts';
 import { type Source, syntaxError } from './error.ts';
 import type { Token } from './lexer.ts';
@@ -57,36 +58,22 @@ const escapes: Readonly<Record<string, string>> = {
 };
 
 const ESCAPE = /\\(x[\da-fA-F]{2}|u[\da-fA-F]{4}|U[\da-fA-F]{8}|[0-7]{3}|.)/g;
-/** A run of escaped bytes beyond ASCII, or any other escape, which is skipped. */
-const ESCAPED_BYTES = /((?:\\x[89a-fA-F][\da-fA-F]|\\[23][0-7]{2})+)|\\./g;
 
 const codeOf = (escape: string): number => (/^\d/.test(escape) ? parseInt(escape, 8) : parseInt(escape.slice(1), 16));
 
-/** Bytes that aren't valid UTF-8 stay escaped. */
-function decodeBytes(budget: Budget, run: string): string {
-  try {
-    return decodeURIComponent(run.replace(ESCAPE, (_, escape: string) => `%${codeOf(escape).toString(16)}`));
-  } catch {
-    budget.spend(50);
-    return run;
-  }
-}
-
-function unquote(budget: Budget, text: string, isLoose: boolean, reject: Reject): string {
-  const [isString, body] = [text.startsWith('"'), text.slice(1, -1)];
-  const decoded =
-    isString && !isLoose
-      ? body.replace(ESCAPED_BYTES, (all, run?: string) => (run ? decodeBytes(budget, run) : all))
-      : body;
-  return decoded.replace(ESCAPE, (_, escape: string) => {
+function unquote(text: string, isLoose: boolean, reject: Reject): string {
+  const isString = text.startsWith('"');
+  const content = text.slice(1, -1).replace(ESCAPE, (_, escape: string) => {
     if (escape.length === 1)
       return escape in escapes && (isLoose || escape !== (isString ? "'" : '"'))
         ? escapes[escape]
         : reject('invalid syntax');
     const code = codeOf(escape);
     const isInvalid = escape.length === 3 ? code > 0xff : code >= 0xd800 && code < 0xe000;
-    return code > 0x10ffff || (isInvalid && !isLoose) ? reject('invalid syntax') : String.fromCodePoint(code);
+    if (code > 0x10ffff || (isInvalid && !isLoose)) reject('invalid syntax');
+    return escape.length === 3 && isString && !isLoose ? contentOfByte(code) : String.fromCodePoint(code);
   });
+  return joinBytes(content);
 }
 
 /** The value of a string, character or number token. Throws TemplateError. Source: the behavior of Helm 4.2. */
@@ -102,7 +89,7 @@ export function constantOf(
   if (text.startsWith('`')) return text.slice(1, -1).replaceAll('\r', '');
   budget.spend(text.length / 2);
   if (kind === 'number') return numberOf(budget, text, isLoose, reject);
-  const value = unquote(budget, text, isLoose, reject);
+  const value = unquote(text, isLoose, reject);
   if (text.startsWith('"')) return value;
   if ([...value].length !== 1) reject(value === '' ? 'invalid syntax' : `malformed character constant: ${text}`);
   return BigInt(value.codePointAt(0)!);

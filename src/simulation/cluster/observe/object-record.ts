@@ -1,7 +1,7 @@
 import type { Node, Pod, PodSpec } from 'kubernetes-types/core/v1.d.ts';
 import type { Amounts, Cell, NodeSummary, ObjectRecord, PodSummary } from '../../../protocol/index.ts';
 import type { KubeObject } from '../../apimachinery/meta.ts';
-import { customPrinter } from '../../kinds/apiextensions/printer.ts';
+import { definitionValidationModule } from '../../kinds/apiextensions/lazy.ts';
 import { compareVersions } from '../../kinds/apiextensions/version-order.ts';
 import type { Definition } from '../../kinds/apiextensions/version.ts';
 import { nameAndAge } from '../../kinds/columns.ts';
@@ -56,7 +56,8 @@ const printerOf = (definition: Definition | undefined): Printer =>
 
 const customPrinterOf = memoise(({ spec: { versions } }: Definition): Printer => {
   const [preferred] = versions.filter(({ served }) => served).sort((a, b) => compareVersions(b.name, a.name));
-  return preferred === undefined ? nameAndAge : customPrinter(preferred);
+  // The write of the definition has loaded it.
+  return preferred === undefined ? nameAndAge : definitionValidationModule.get().customPrinter(preferred);
 });
 
 function cellsOf({ columns, row }: Printer, object: KubeObject): Readonly<Record<string, Cell>> {

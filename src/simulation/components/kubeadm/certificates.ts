@@ -1,4 +1,4 @@
-import { encodeBase64 } from '../../apimachinery/base64.ts';
+import { encodeBase64, pemOf } from '../../apimachinery/base64.ts';
 import { sha256Hex } from '../../apimachinery/sha256.ts';
 import { formatTime } from '../../apimachinery/time.ts';
 import type { Process } from '../../engine/index.ts';
@@ -76,15 +76,12 @@ const certificates: readonly Made[] = [
   },
 ];
 
-const pem = (kind: string, words: string): string =>
-  `-----BEGIN ${kind}-----\n${(encodeBase64(words).match(/.{1,64}/g) ?? []).join('\n')}\n-----END ${kind}-----\n`;
-
 /**
  * Builds a plain-text certificate, like those from the cluster's own signer.
  */
 export function certificate(context: KubeadmContext, issuer: string, subject: string, forUs: number): string {
   const { nowUs } = context.self.engine;
-  return pem(
+  return pemOf(
     'CERTIFICATE',
     `simulated certificate\nissuer: CN=${issuer}\nsubject: CN=${subject}\nnot before: ${formatTime(nowUs)}\nnot after: ${formatTime(nowUs + forUs)}\n`,
   );
@@ -117,7 +114,7 @@ export function* makeCertificates(
       `${PKI}/${name}.crt`,
       certificate(context, by === 'ca' ? 'kubernetes' : by, subject, validityUs(context, validity, isAuthority)),
     );
-    files.write(`${PKI}/${name}.key`, pem('RSA PRIVATE KEY', `simulated key of ${subject}`));
+    files.write(`${PKI}/${name}.key`, pemOf('RSA PRIVATE KEY', `simulated key of ${subject}`));
     out(`[certs] Generating "${name}" certificate and key\n`);
     const [names, addresses] = hosts?.(machine, address, endpoint) ?? [];
     if (names) out(`[certs] ${name} serving cert is signed for DNS names [${names}] and IPs [${addresses}]\n`);
@@ -127,8 +124,8 @@ export function* makeCertificates(
     return;
   }
   yield KEY_US;
-  files.write(`${PKI}/sa.key`, pem('RSA PRIVATE KEY', 'simulated key of ServiceAccounts'));
-  files.write(`${PKI}/sa.pub`, pem('PUBLIC KEY', 'simulated public key of ServiceAccounts'));
+  files.write(`${PKI}/sa.key`, pemOf('RSA PRIVATE KEY', 'simulated key of ServiceAccounts'));
+  files.write(`${PKI}/sa.pub`, pemOf('PUBLIC KEY', 'simulated public key of ServiceAccounts'));
   out('[certs] Generating "sa" key and public key\n');
 }
 

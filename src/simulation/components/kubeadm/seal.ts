@@ -1,4 +1,4 @@
-import { bytesToHex, hexToBytes } from '@noble/hashes/utils.js';
+import { fromHex, toHex } from '@exodus/bytes/hex.js';
 import { bytesOfContent, contentOf } from '../../apimachinery/binary.ts';
 import { sha256Hex, sha256Of } from '../../apimachinery/sha256.ts';
 
@@ -17,11 +17,11 @@ function mixed(bytes: Uint8Array, key: string): Uint8Array {
  * certificates are encrypted with a SHA-256 keystream. kubeadm uses AES-GCM.
  */
 export const seal = (text: string, key: string): string =>
-  sha256Hex(key + text) + bytesToHex(mixed(bytesOfContent(text), key));
+  sha256Hex(key + text) + toHex(mixed(bytesOfContent(text), key));
 
 /** Decrypts the text. Returns undefined if the key is wrong or the data was modified. */
 export function unseal(sealed: string, key: string): string | undefined {
   if (!/^([\da-f]{2})+$/.test(sealed)) return undefined;
-  const text = contentOf(mixed(hexToBytes(sealed).subarray(BLOCK), key));
+  const text = contentOf(mixed(fromHex(sealed).subarray(BLOCK), key));
   return sealed.startsWith(sha256Hex(key + text)) ? text : undefined;
 }

@@ -2,4 +2,5 @@
 export { validateBinding, validatePolicy } from '../admissionregistration/policy-validation.ts';
 export { webhookErrors } from '../admissionregistration/webhook-validation.ts';
 export { customKind } from './custom-resource.ts';
+export { customPrinter } from './printer.ts';
 export { validateDefinition, validateDefinitionUpdate } from './validate-definition.ts';

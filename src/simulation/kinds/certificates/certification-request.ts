@@ -1,6 +1,5 @@
-import { toBase64 } from '@exodus/bytes/base64.js';
 import { bytesOfContent, contentOf } from '../../apimachinery/binary.ts';
-import { bytesOfBase64, decodeBase64, encodeBase64 } from '../../apimachinery/base64.ts';
+import { bytesOfBase64, decodeBase64, encodeBase64, pemOf } from '../../apimachinery/base64.ts';
 
 /** The subject of a certificate request. */
 export interface Subject {
@@ -87,6 +86,5 @@ export function writeRequest({ commonName, organizations }: Subject): string {
   const algorithm = der(SEQUENCE, der(6, [42, 134, 72, 206, 61, 4, 3, 2]));
   const key = der(SEQUENCE, algorithm, der(3, [0, ...bytesOfContent(commonName)]));
   const request = der(SEQUENCE, der(SEQUENCE, der(2, [0]), subject, key, der(0xa0)), algorithm, der(3, [0]));
-  const lines = toBase64(Uint8Array.from(request)).match(/.{1,64}/g) ?? [];
-  return encodeBase64(`-----BEGIN CERTIFICATE REQUEST-----\n${lines.join('\n')}\n-----END CERTIFICATE REQUEST-----\n`);
+  return encodeBase64(pemOf('CERTIFICATE REQUEST', contentOf(Uint8Array.from(request))));
 }

@@ -1,3 +1,4 @@
+import { fnv1a32 } from '../../apimachinery/hash.ts';
 import type { DnsAnswer } from '../../contracts/programs.ts';
 
 /** The top-level domains that are assumed to exist, in addition to two-letter country codes. */
@@ -58,7 +59,6 @@ export function isPublicName(name: string): boolean {
 
 /** An address in 93.184.0.0/16 that is always the same for a name. */
 function addressOf(name: string): string {
-  let hash = 0x811c9dc5;
-  for (let i = 0; i < name.length; i++) hash = Math.imul(hash ^ name.charCodeAt(i), 0x01000193);
+  const hash = fnv1a32(name);
   return `93.184.${(hash >>> 8) & 255}.${1 + ((hash >>> 16) % 254)}`;
 }

@@ -1,5 +1,4 @@
-import { decodeBase64 } from '../../apimachinery/base64.ts';
-import { readJson } from '../../apimachinery/json-syntax.ts';
+import { readToken } from '../../apimachinery/jwt.ts';
 import type { ProgramIo } from '../../contracts/programs.ts';
 
 const TOKEN = '/var/run/secrets/kubernetes.io/serviceaccount/token';
@@ -25,9 +24,4 @@ interface Claims {
   readonly 'kubernetes.io'?: { readonly pod?: { readonly name?: unknown; readonly uid?: unknown } };
 }
 
-function claimsOf({ files }: Pick<ProgramIo, 'files'>): Claims {
-  const [, claims] = files.read(TOKEN)?.split('.') ?? [];
-  if (claims === undefined) return {};
-  const read = readJson(decodeBase64(claims));
-  return ('value' in read ? (read.value ?? {}) : {}) as Claims;
-}
+const claimsOf = ({ files }: Pick<ProgramIo, 'files'>): Claims => readToken(files.read(TOKEN) ?? '') ?? {};

@@ -1,5 +1,4 @@
-import { isAssignable } from '../../contracts/bindings.ts';
-import { addressOf, type Bound, boundToList } from '../bind.ts';
+import { type Bound, boundToList } from '../bind.ts';
 import { optionsOf } from '../tools/options.ts';
 import type { ProgramCall } from './image.ts';
 
@@ -79,13 +78,4 @@ export function mongoHosts({ io, words }: Pick<ProgramCall, 'io' | 'words'>): st
   const hosts = options.get('bind_ip') ?? (lastValue(lines, 'bindIpAll') === 'true' ? '*' : lastValue(lines, 'bindIp'));
   // A path is a Unix socket.
   return hosts?.replace(/\/[^,]*/g, '');
-}
-
-/** Redis' `bind`. An address that starts with `-` is skipped if the pod doesn't have it. */
-export function redisBindings(io: ProgramCall['io'], bind: string, port: number): Bound {
-  const hosts = bind
-    .replace('::*', '::')
-    .replace(/["']/g, '')
-    .replace(/(?<!\S)-(\S+)/g, (_, host: string) => (isAssignable(addressOf(io, host), io.ip) ? host : ''));
-  return boundToList(io, hosts, port);
 }

@@ -1,3 +1,5 @@
+import { isAssignable } from '../../contracts/bindings.ts';
+import { addressOf, type Bound, boundToList } from '../bind.ts';
 import type { ProgramMain } from '../../contracts/programs.ts';
 import { toolsModule } from '../lazy.ts';
 import type { Image, ProgramCall } from './image.ts';
@@ -7,7 +9,6 @@ import { redisSettings } from './redis-settings.ts';
 import { isLocalOnly } from './said-ports.ts';
 import { clock, longDate, mebibytes, print, serve, versionOf } from './serve.ts';
 import { databaseRefusal } from './data-directory.ts';
-import { redisBindings } from './database-addresses.ts';
 
 const versions = [
   '8.4.0',
@@ -122,4 +123,13 @@ function shutDown(io: ProgramCall['io'], out: ProgramCall['out'], { disk }: Redi
   ]);
   if (!disk.save()) return [log(io, 'M', '#', "Error trying to save the DB, can't exit.")];
   return [log(io, 'M', '*', 'DB saved on disk'), log(io, 'M', '#', 'Redis is now ready to exit, bye bye...')];
+}
+
+/** Redis' `bind`. An address that starts with `-` is skipped if the pod doesn't have it. */
+function redisBindings(io: ProgramCall['io'], bind: string, port: number): Bound {
+  const hosts = bind
+    .replace('::*', '::')
+    .replace(/["']/g, '')
+    .replace(/(?<!\S)-(\S+)/g, (_, host: string) => (isAssignable(addressOf(io, host), io.ip) ? host : ''));
+  return boundToList(io, hosts, port);
 }

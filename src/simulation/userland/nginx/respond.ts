@@ -1,3 +1,4 @@
+import { uriDecoded } from '../shell/escapes.ts';
 import type { HttpAnswer } from '../../contracts/programs.ts';
 import { ownPage } from './pages.ts';
 import { patternOf } from './patterns.ts';
@@ -20,7 +21,7 @@ export function* respond(site: Site, request: WebRequest, around: VisitSurroundi
     request,
     around: { ...around, complain: (text) => around.complain(complaint(text, request, server.names[0] ?? '')) },
     server: server.scope,
-    uri: decoded(uri),
+    uri: uriDecoded(uri),
     args,
     variables: new Map(),
     turns: 0,
@@ -50,14 +51,6 @@ function withHeaders(answer: HttpAnswer, visit: Visit): HttpAnswer {
   for (const { name, args } of scope.find((block) => block.some((one) => one.name === 'add_header')) ?? [])
     if (name === 'add_header' && (isOk || args[2] === 'always')) headers[args[0]] = filled(args[1] ?? '', visit);
   return { ...answer, headers };
-}
-
-function decoded(uri: string): string {
-  try {
-    return decodeURIComponent(uri);
-  } catch {
-    return uri;
-  }
 }
 
 const complaint = (text: string, { source, method, path, host }: WebRequest, server: string): string => {

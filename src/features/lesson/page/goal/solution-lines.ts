@@ -1,4 +1,4 @@
-import { diff } from '@codemirror/merge';
+import { diffArrays } from 'diff';
 import { depthOf } from '../../../../app/panels/editor/folded-blocks.ts';
 
 export interface SolutionLine {
@@ -6,18 +6,10 @@ export interface SolutionLine {
   readonly sign: '+' | '-' | ' ';
 }
 
-function comparedLines(before: readonly string[], after: readonly string[]): SolutionLine[] {
-  // `diff` compares characters, so each distinct line becomes one.
-  const known = [...new Set([...before, ...after])];
-  const coded = (lines: readonly string[]): string => String.fromCharCode(...lines.map((line) => known.indexOf(line)));
-  const all = after.map((text): SolutionLine => ({ text, sign: ' ' }));
-  for (const { fromA, toA, fromB, toB } of diff(coded(before), coded(after)).toReversed()) {
-    const removed = before.slice(fromA, toA).map((text) => ({ text, sign: '-' as const }));
-    const added = after.slice(fromB, toB).map((text) => ({ text, sign: '+' as const }));
-    all.splice(fromB, toB - fromB, ...removed, ...added);
-  }
-  return all;
-}
+const comparedLines = (before: string[], after: string[]): SolutionLine[] =>
+  diffArrays(before, after).flatMap(({ value, added, removed }) =>
+    value.map((text): SolutionLine => ({ text, sign: added ? '+' : removed ? '-' : ' ' })),
+  );
 
 /** The lines that a solution adds and removes, under their `kind` and the fields that contain them. `⋯` marks a gap. */
 export function solutionLines(original: string, text: string): SolutionLine[] {

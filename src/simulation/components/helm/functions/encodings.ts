@@ -2,6 +2,7 @@ import { sha1 } from '@noble/hashes/legacy.js';
 import { sha256, sha512 } from '@noble/hashes/sha2.js';
 import { bytesToHex } from '@noble/hashes/utils.js';
 import { decodeBase64, encodeBase64 } from '../../../apimachinery/base64.ts';
+import adler32 from 'adler-32';
 import { toYaml, tryYaml } from '../../../../yaml/index.ts';
 import type { Budget } from '../../../apimachinery/go-template/budget.ts';
 import {
@@ -81,11 +82,5 @@ export const encodingFunctions: Functions = {
   sha1sum: digest(sha1),
   sha256sum: digest(sha256),
   sha512sum: digest(sha512),
-  adler32sum: fn('s', (text) => {
-    const [low, high] = bytesOfContent(text).reduce(
-      ([a, b], byte) => [(a + byte) % 65_521, (a + b + byte) % 65_521],
-      [1, 0],
-    );
-    return String(high * 65_536 + low);
-  }),
+  adler32sum: fn('s', (text) => String(adler32.buf(bytesOfContent(text)) >>> 0)),
 };

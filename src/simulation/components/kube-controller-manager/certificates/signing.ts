@@ -1,4 +1,4 @@
-import { encodeBase64 } from '../../../apimachinery/base64.ts';
+import { encodeBase64, pemOf } from '../../../apimachinery/base64.ts';
 import { sha256Hex } from '../../../apimachinery/sha256.ts';
 import { isConflict, isNotFound } from '../../../apimachinery/status.ts';
 import { formatTime } from '../../../apimachinery/time.ts';
@@ -76,8 +76,7 @@ export class CsrSigner {
     const life = Math.min(spec.expirationSeconds ?? YEAR_SECONDS, YEAR_SECONDS);
     const serial = sha256Hex(`${spec.request}${nowUs}`).slice(0, 32);
     const words = `simulated certificate\nserial: ${serial}\nissuer: CN=kubernetes\nsubject: ${[...organizations.map((one) => `O=${one}`), `CN=${commonName}`].join(', ')}\nnot before: ${formatTime(nowUs)}\nnot after: ${formatTime(nowUs + life * 1_000_000)}\nusages: ${(spec.usages ?? []).join(', ')}\n`;
-    const lines = encodeBase64(words).match(/.{1,64}/g) ?? [];
-    return `-----BEGIN CERTIFICATE-----\n${lines.join('\n')}\n-----END CERTIFICATE-----\n`;
+    return pemOf('CERTIFICATE', words);
   }
 }
 

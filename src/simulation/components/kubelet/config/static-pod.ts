@@ -1,4 +1,5 @@
 import type { Pod } from 'kubernetes-types/core/v1.d.ts';
+import { hashUnits } from '../../../engine/random.ts';
 import { errorText } from '../../../apimachinery/field.ts';
 import type { KubeObject } from '../../../apimachinery/meta.ts';
 import { formatTime } from '../../../apimachinery/time.ts';
@@ -108,12 +109,7 @@ export function mirrorOf({ metadata, spec }: PodObject, nodeName: string, nodeUi
 }
 
 /** Returns a 128-bit hex hash, the same length as the real kubelet's. */
-function hash(text: string): string {
-  let digits = '';
-  for (const seed of [0x811c9dc5, 0x01000193, 0x9e3779b9, 0x85ebca6b]) {
-    let state = seed;
-    for (let i = 0; i < text.length; i++) state = Math.imul(state ^ text.charCodeAt(i), 0x01000193);
-    digits += (state >>> 0).toString(16).padStart(8, '0');
-  }
-  return digits;
-}
+const hash = (text: string): string =>
+  [0x811c9dc5, 0x01000193, 0x9e3779b9, 0x85ebca6b]
+    .map((seed) => hashUnits(text, seed).toString(16).padStart(8, '0'))
+    .join('');
