@@ -73,7 +73,8 @@ export class Cluster {
     const { seed, naming, revision = CURRENT_REVISION, topology, freeze, traceCapacity } = options;
     this.topology = topology;
     const [network, release] = [networkSettings(topology.timings), releaseOf(topology.kubernetesVersion)];
-    const leniency = leniencyOf(revision, topology.storm !== undefined);
+    // Up to revision 8, a storm had the earlier CPU accounting. It keeps that, and so its score.
+    const leniency = { ...leniencyOf(revision), ...(topology.storm && revision <= 8 && { ignoresCgroups: true }) };
     const adaptRelease = leniency.lacksLaterGates ? withoutLaterGates : undefined;
     this.engine = new Engine({ seed, naming, freeze, traceCapacity, network, release, adaptRelease, leniency });
     this.assembly = assemble(this.engine, topology);

@@ -115,8 +115,7 @@ export const removedInRevision = {
 /** A session's revision, and the earlier behaviors that it has. An empty object stands for the current rules. */
 export type Leniency = { readonly [Name in keyof typeof removedInRevision]?: boolean } & { readonly revision?: number };
 
-/** Up to revision 8, a storm had the earlier CPU accounting. It keeps that, and so its score. */
-export function leniencyOf(revision: number, isStorm = false): Leniency {
+export function leniencyOf(revision: number): Leniency {
   const rows = Object.entries(removedInRevision).map(([name, removedIn]) => [name, revision < removedIn]);
   return {
     ...Object.fromEntries(rows),

@@ -301,7 +301,6 @@ describe.each(Object.entries(examples))('%s', (name, { works, on }) => {
 
 test('new sessions get none of the earlier behaviors', () => {
   expect(Object.values(leniencyOf(CURRENT_REVISION))).not.toContain(true);
-  expect(Object.values(leniencyOf(CURRENT_REVISION, true))).not.toContain(true);
 });
 
 test("an unknown flag stops a control plane component, unless the session's rules ignore it", () => {
