@@ -117,11 +117,7 @@ export type Leniency = { readonly [Name in keyof typeof removedInRevision]?: boo
 
 export function leniencyOf(revision: number): Leniency {
   const rows = Object.entries(removedInRevision).map(([name, removedIn]) => [name, revision < removedIn]);
-  return {
-    ...Object.fromEntries(rows),
-    revision,
-    ...(isStorm && revision <= 8 && { ignoresCgroups: true }),
-  } as Leniency;
+  return { ...Object.fromEntries(rows), revision } as Leniency;
 }
 
 /**
