@@ -29,11 +29,14 @@ function packEntry({ path, isDirectory, content }: ArchiveMember, type: string):
   const [mode, uid, gid, mtime] = [isDirectory ? 0o755 : 0o644, 0, 0, 0];
   const start = name + octal(mode, 8) + octal(uid, 8) + octal(gid, 8) + octal(size, 12) + octal(mtime, 12);
   const end = `${type}${padded('', 100)}${padded('ustar', 6)}00${padded('root', 32)}root`;
-  // The checksum's own field counts as spaces.
-  const sum = bytesOfContent(start + ' '.repeat(8) + end).reduce((total, byte) => total + byte, 0);
+  const sum = checksumOf(bytesOfContent(start + octal(0, 8) + end));
   const header = padded(`${start}${octal(sum, 7)} ${end}`, BLOCK);
   return header + (isDirectory ? '' : content) + '\0'.repeat((BLOCK - (size % BLOCK)) % BLOCK);
 }
+
+/** The sum of a header's bytes. The checksum's own field counts as spaces. */
+export const checksumOf = (header: Uint8Array): number =>
+  header.reduce((sum, byte, i) => sum + (i >= 148 && i < 156 ? 32 : byte), 0);
 
 const octal = (value: number, bytes: number): string => `${value.toString(8).padStart(bytes - 1, '0')}\0`;
 const padded = (text: string, bytes: number): string => text + '\0'.repeat(Math.max(0, bytes - byteLength(text)));

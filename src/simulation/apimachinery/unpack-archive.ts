@@ -1,6 +1,6 @@
 import { bytesOfContent, contentOf } from './binary.ts';
 import { goGzipErrors, gunzipContent, type GzipProblem, isGzip } from './gzip.ts';
-import { type ArchiveMember, BLOCK } from './archive.ts';
+import { type ArchiveMember, BLOCK, checksumOf } from './archive.ts';
 
 /** `short` and `header` are faults of the tar data, and the others of the compression around it. */
 export type ArchiveProblem = GzipProblem | 'short' | 'header';
@@ -75,7 +75,3 @@ function readTar(tar: Uint8Array, { skipsInputChecks: skipsChecks, keepsDot }: U
 
 const textOf = (field: Uint8Array): string =>
   contentOf(field.includes(0) ? field.subarray(0, field.indexOf(0)) : field);
-
-/** The checksum's own field counts as spaces. */
-const checksumOf = (header: Uint8Array): number =>
-  header.reduce((sum, byte, i) => sum + (i >= FIELDS.checksum[0] && i < FIELDS.checksum[1] ? 32 : byte), 0);

@@ -39,23 +39,15 @@ async function deflateAside(bytes: Uint8Array<ArrayBuffer>): Promise<Uint8Array>
 
 /** Decodes the session in a link. Returns errors instead of throwing them. */
 export function decodeShareLink(hash: string): Checked<SessionFile> {
-  const code = hash.slice(PREFIX.length);
-  const json = hash.startsWith(SHORT_PREFIX) ? unfoldShort(code) : unfold(code);
+  const json = unfold(hash);
   if (json === undefined) return { ok: false, refusal: { field: 'link', code: 'unreadable' } };
   return parseSessionFile(json);
 }
 
-function unfold(code: string): unknown {
+function unfold(hash: string): unknown {
   try {
-    return JSON.parse(strFromU8(inflate(fromBase64url(code), MAX_BYTES)));
-  } catch {
-    return undefined;
-  }
-}
-
-function unfoldShort(code: string): unknown {
-  try {
-    const packed = fromBase64url(code);
+    const packed = fromBase64url(hash.slice(PREFIX.length));
+    if (!hash.startsWith(SHORT_PREFIX)) return JSON.parse(strFromU8(inflate(packed, MAX_BYTES)));
     const bytes = inflate(packed.subarray(2), MAX_BYTES, dictionary);
     const [high, low] = sumOf(bytes);
     // With a dictionary, a damaged link can still decompress to valid JSON, so verify the checksum.

@@ -5,8 +5,8 @@ import { nameIsDNSSubdomain, validateObjectMeta, validateObjectMetaUpdate } from
 import { withField } from '../fill.ts';
 import type { Kind, ScalePaths, Strategy } from '../kind.ts';
 import { withGeneration } from '../strategies.ts';
-import { fieldsOf, valueAt } from './field-path.ts';
-import { customPrinter } from './printer.ts';
+import { valueAt } from './field-path.ts';
+import { customPrinter, fieldsOf } from './printer.ts';
 import { selectableFieldsOf } from './selectable-fields.ts';
 import { addDefaults } from './structural/default.ts';
 import { withoutNulls } from './structural/nulls.ts';

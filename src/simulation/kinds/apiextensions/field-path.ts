@@ -1,10 +1,3 @@
-import { stepsOf } from './printer.ts';
-
-/** Splits a path such as `.spec.replicas` into its field names. */
-export function fieldsOf(jsonPath: string): readonly string[] {
-  return (stepsOf(jsonPath) ?? []).flatMap((step) => (step.type === 'field' ? [step.name] : []));
-}
-
 /** Returns the value at a path of field names. */
 export function valueAt(object: unknown, fields: readonly string[]): unknown {
   let value: unknown = object;

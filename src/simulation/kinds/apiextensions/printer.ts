@@ -53,7 +53,7 @@ function columnOf({ name, type, format = '', description, jsonPath, priority = 0
 }
 
 /** Parses a column's JSONPath. Returns undefined if it's malformed. */
-export function stepsOf(jsonPath: string): readonly Step[] | undefined {
+function stepsOf(jsonPath: string): readonly Step[] | undefined {
   try {
     const [piece] = parseTemplate(`{${jsonPath}}`);
     return piece?.type === 'path' ? piece.steps : undefined;
@@ -61,6 +61,11 @@ export function stepsOf(jsonPath: string): readonly Step[] | undefined {
     if (error instanceof JsonPathSyntaxError) return undefined;
     throw error;
   }
+}
+
+/** Splits a path such as `.spec.replicas` into its field names. */
+export function fieldsOf(jsonPath: string): readonly string[] {
+  return (stepsOf(jsonPath) ?? []).flatMap((step) => (step.type === 'field' ? [step.name] : []));
 }
 
 function cellOf(

@@ -1,5 +1,6 @@
+import { fieldsOf } from './printer.ts';
 import type { KubeObject } from '../../apimachinery/meta.ts';
-import { fieldsOf, valueAt } from './field-path.ts';
+import { valueAt } from './field-path.ts';
 
 /**
  * Returns a function that extracts a CRD's selectableFields from an object. Source: kubernetes v1.32
