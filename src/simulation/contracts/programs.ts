@@ -238,7 +238,7 @@ export interface Listener {
   readonly anyPort?: boolean;
   /** Its TCP sockets. By default, it listens on every address for each of `ports`. */
   readonly bindings?: readonly Binding[];
-  /** Takes the place of `bindings` with `ignoresBindAddresses`: the listener is reachable only through loopback. */
+  /** Takes the place of `bindings` before revision 6: the listener is reachable only through loopback. */
   readonly isLocal?: boolean;
   /** Handles HTTP requests, if the server supports HTTP. A handler that takes time returns a generator. */
   readonly http?: (request: HttpRequest) => HttpAnswer | Generator<ProgramWait, HttpAnswer, unknown>;

@@ -32,7 +32,8 @@ function* keepRunning(main: (io: ProgramIo) => ProgramMain, io: ProgramIo): Prog
 
 function withPlaceholder(description: ProgramDescription): ProgramDescription {
   const { main, daemon } = description;
-  return main && !daemon ? { ...description, startError: undefined, main: (io) => keepRunning(main, io) } : description;
+  if (!main || daemon) return description;
+  return { ...description, startError: undefined, checkCommand: undefined, main: (io) => keepRunning(main, io) };
 }
 
 /** `runProgram`, but in the first revision a server keeps running, and a database starts without a password. */

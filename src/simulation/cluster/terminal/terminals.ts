@@ -241,7 +241,7 @@ export class Terminals {
         ['open', this.browser.tool],
         ['xdg-open', this.browser.tool],
         ...(this.callers.cluster().assembly.kubeadmComponents ? [['kubeadm', onlyThere] as const] : []),
-        ...(this.callers.kubectl.engine.leniency.lacksLabTools ? ['kubectl'] : ['kubectl', 'helm']).map(
+        ...['kubectl', 'helm'].map(
           (name) => [name, (call: ToolCall) => this.runClient(call, own, download, name === 'helm')] as const,
         ),
       ],

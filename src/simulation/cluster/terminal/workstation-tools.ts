@@ -16,6 +16,6 @@ export function workstationTools(
   return [
     ...builders.map((name) => [name, builder] as const),
     ['minikube', minikubeTool(workstation)],
-    ...(cluster.engine.leniency.lacksLabTools ? [] : [['kind', kindTool(workstation)] as const]),
+    ['kind', kindTool(workstation)],
   ];
 }

@@ -207,7 +207,7 @@ export class Containers {
     const { checkCommand, startError } = record.program;
     const tooSmall = memoryStartError(this.runtime, record.status.memoryLimitBytes);
     if (tooSmall) return tooSmall;
-    if (!checkCommand || this.runtime.options.leniency?.findsNoScripts) return startError;
+    if (!checkCommand) return startError;
     // The check uses a copy, so that the container's files and their times date from its start.
     return checkCommand(this.ioOf({ ...record }, () => {}));
   }

@@ -26,6 +26,12 @@ function verdictOf({ self }: KubeadmContext, command: string, name: string): Ver
   return own.status === 'unknown' ? kubeadmFlags.check(`any/${name}`) : own;
 }
 
+/** With `ignoresKubeadmSettings`, the only phase that can be skipped is `addon`. */
+function withoutIgnored(flags: ReadonlyMap<string, string>): Given['flags'] {
+  const read = new Map([...flags].filter(([name]) => !['--config', '--help', '--skip-phases'].includes(name)));
+  return flags.get('--skip-phases')?.includes('addon') ? read.set('--skip-phases', 'addon') : read;
+}
+
 /** Splits `--flag=value`, `-o=value` and `-ovalue`. */
 function splitFlag(word: string): readonly [name: string, value: string | undefined] {
   const [, name, value] = (word.startsWith('--') ? /^([^=]*)(?:=(.*))?$/s : /^(..)(?:=?(.+))?$/s).exec(word)!;
@@ -55,7 +61,8 @@ export function readFlags(context: KubeadmContext, command: string, argv: readon
     if (switches.has(name) && value === 'false' && !ON_BY_DEFAULT.includes(name)) flags.delete(name);
     else flags.set(name, LISTS.includes(name) && flags.has(name) ? `${flags.get(name)},${value}` : value);
   }
-  if (context.self.engine.leniency.ignoresKubeadmSettings || flags.has('--help')) return { words, flags };
+  if (context.self.engine.leniency.ignoresKubeadmSettings) return { words, flags: withoutIgnored(flags) };
+  if (flags.has('--help')) return { words, flags };
   checkMixed(flags);
   checkVersion(context, flags.get('--kubernetes-version'));
   for (const [name, value] of flags) report(context, verdictOf(context, command, name), name, value);

@@ -93,7 +93,7 @@ function warn({ err, self }: KubeadmContext, source: string, text: string): void
  * Source: kubernetes v1.32 cmd/kubeadm/app/util/config/initconfiguration.go.
  */
 export function readConfigFile(context: KubeadmContext, path: string | undefined, isStrict = false): ConfigFile {
-  if (path === undefined || context.self.engine.leniency.ignoresKubeadmSettings) return {};
+  if (path === undefined) return {};
   const text = context.files.read(context.absolutePath(path));
   if (text === undefined)
     throw new KubeadmError(`unable to read config from "${path}" : open ${path}: no such file or directory`);

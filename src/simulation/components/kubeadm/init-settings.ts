@@ -55,8 +55,6 @@ export function readInitSettings(context: KubeadmContext, flags: Given['flags'])
 }
 
 function phasesToSkip(context: KubeadmContext, names: readonly string[]): readonly string[] {
-  if (context.self.engine.leniency.ignoresKubeadmSettings)
-    return names.some((name) => name.includes('addon')) ? ['addon'] : [];
   for (const name of names.filter((one) => one !== '')) {
     const verdict = skippedPhases.check(name);
     if (verdict.status === 'unknown') throw new KubeadmError(`invalid phase name: ${name}`);

@@ -72,7 +72,7 @@ function* dispatch(context: KubeadmContext, argv: readonly string[]): Process<vo
   report(context, kubeadmCommands.check(command), command);
   const [name, ...verb] = command.split('/');
   const { words: all, flags } = readFlags(context, command, argv);
-  if (flags.has('--help') && !context.self.engine.leniency.ignoresKubeadmSettings) return context.out(helpFor(command));
+  if (flags.has('--help')) return context.out(helpFor(command));
   yield* commands[name](context, { words: all.slice(verb.length + 1), flags }, verb.join('/'));
 }
 

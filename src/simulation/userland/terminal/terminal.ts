@@ -59,6 +59,7 @@ interface Editing {
 
 export const NOT_EDITING = 'nothing is being edited';
 
+const LAB_TOOL = /^(sudo|kustomize|htpasswd|helm|kind)$/;
 const INTERRUPT = '\u0003';
 const END = '\u0004';
 /** Ctrl-\ ends the foreground command even if it handles Ctrl-C. */
@@ -115,8 +116,8 @@ export class Terminal {
     this.actor = actor;
     this.listener = listener;
     this.home = home;
-    const labTools = actor.engine.leniency.lacksLabTools ? [] : Object.entries({ sudo, kustomize, htpasswd });
-    this.own = new Map([...toolsOf(this), ...labTools, ...tools(this)]);
+    const all = [...toolsOf(this), ...Object.entries({ sudo, kustomize, htpasswd }), ...tools(this)];
+    this.own = new Map(all.filter(([name]) => !(actor.engine.leniency.lacksLabTools && LAB_TOOL.test(name))));
     this.shell = this.freshShell();
   }
 

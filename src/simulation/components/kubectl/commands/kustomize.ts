@@ -14,7 +14,7 @@ export const kustomizeCommand: Command = {
     const { context, leniency } = session;
     const allowsAnyFile = flags.text('load-restrictor') === 'LoadRestrictionsNone';
     const manifest = kustomize({ context, leniency, allowsAnyFile, err: (line) => session.err(line) }, args[0] ?? '.');
-    const path = leniency.skipsKustomizeFields ? '' : flags.text('output');
+    const path = flags.text('output');
     if (path === '' || !context.writeFile) return session.out(manifest);
     const problem = context.writeFile(path, manifest);
     if (problem !== undefined) fail(`open ${path}: ${problem}`);
