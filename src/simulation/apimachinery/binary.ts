@@ -7,7 +7,7 @@ import { utf8fromStringLoose, utf8toString, utf8toStringLoose } from '@exodus/by
 /** `String.fromCharCode` takes a limited number of arguments. */
 const CHUNK_BYTES = 8_192;
 
-const codeOf = (byte: number): number => (byte < 0x80 ? byte : 0xdc00 + byte);
+const codeOf = (byte: number): number => byte + (byte >> 7) * 0xdc00;
 
 export const contentOfByte = (byte: number): string => String.fromCharCode(codeOf(byte));
 
@@ -16,9 +16,9 @@ export const hasRawBytes = (content: string): boolean => /[\udc80-\udcff]/u.test
 function rawContentOf(bytes: Uint8Array): string {
   let content = '';
   for (let at = 0; at < bytes.length; at += CHUNK_BYTES) {
-    const codes = new Array<number>(Math.min(CHUNK_BYTES, bytes.length - at));
-    for (let i = 0; i < codes.length; i++) codes[i] = codeOf(bytes[at + i]!);
-    content += String.fromCharCode(...codes);
+    const codes = new Uint16Array(bytes.subarray(at, at + CHUNK_BYTES));
+    for (let i = 0; i < codes.length; i++) codes[i] = codeOf(codes[i]!);
+    content += Reflect.apply(String.fromCharCode, undefined, codes);
   }
   return content;
 }
@@ -44,7 +44,7 @@ export const bytesOfContent = (content: string): Uint8Array =>
 
 /** The same content with one character for each byte, so that it can be measured and cut like a Go string. */
 export const splitBytes = (content: string): string =>
-  content.replace(/[^\0-\x7f\udc80-\udcff]+/gu, (text) => rawContentOf(utf8fromStringLoose(text)));
+  content.replace(/[\x80-\udc7f\udd00-\u{10ffff}]+/gu, (text) => rawContentOf(utf8fromStringLoose(text)));
 
 /** Reverses `splitBytes`: content whose bytes are valid UTF-8 becomes text. */
 export const joinBytes = (content: string): string =>
