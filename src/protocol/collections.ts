@@ -1,8 +1,46 @@
+/** A `Map` or a `WeakMap`. */
+interface Lookup<Key, Value> {
+  get(key: Key): Value | undefined;
+  set(key: Key, value: Value): unknown;
+}
+
+/**
+ * Returns the key's value, and first computes and stores it if it's undefined. The oldest supported browsers have no
+ * `Map.prototype.getOrInsertComputed`.
+ */
+export function getOrInsert<Key, Value>(
+  map: Lookup<Key, Value>,
+  key: NoInfer<Key>,
+  compute: (key: Key) => NoInfer<Value>,
+): Value {
+  let value = map.get(key);
+  if (value === undefined) map.set(key, (value = compute(key)));
+  return value;
+}
+
+/** A map that empties itself instead of growing beyond `maxSize` entries. */
+export class BoundedCache<Key, Value> extends Map<Key, Value> {
+  private readonly maxSize: number;
+
+  constructor(maxSize: number) {
+    super();
+    this.maxSize = maxSize;
+  }
+
+  override set(key: Key, value: Value): this {
+    if (this.size >= this.maxSize) this.clear();
+    return super.set(key, value);
+  }
+}
+
 /** Computes a value once for each object. */
-export const memoized = <Key extends object, Value>(compute: (key: Key) => Value): ((key: Key) => Value) => {
+export function memoized<Key extends object, Value>(compute: (key: Key) => Value): (key: Key) => Value {
   const values = new WeakMap<Key, Value>();
-  return (key) => (values.has(key) ? values : values.set(key, compute(key))).get(key)!;
-};
+  return (key) => {
+    const value = values.get(key);
+    return value !== undefined || values.has(key) ? value! : values.set(key, compute(key)).get(key)!;
+  };
+}
 
 export function append<T, Key>(lists: Map<Key, T[]>, key: Key, item: T): void {
   const list = lists.get(key);

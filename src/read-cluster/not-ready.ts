@@ -1,4 +1,5 @@
 import type { ContainerStateTerminated, ContainerStatus, Pod } from 'kubernetes-types/core/v1.d.ts';
+import { append } from '../protocol/collections.ts';
 import type { KubeObject } from '../simulation/apimachinery/meta.ts';
 import type { ContainerReading } from '../protocol/index.ts';
 import { parseTime } from '../protocol/time.ts';
@@ -54,9 +55,7 @@ export function warningsByObject(events: readonly KubeObject[]): ReadonlyMap<str
   const byObject = new Map<string, Warning[]>();
   for (const { type, reason, message, involvedObject, lastTimestamp, eventTime } of events) {
     if (type !== 'Warning') continue;
-    const warnings = byObject.get(involvedObject?.uid) ?? [];
-    byObject.set(involvedObject?.uid, warnings);
-    warnings.push({ reason, message, atUs: parseTime(lastTimestamp ?? eventTime) });
+    append(byObject, involvedObject?.uid, { reason, message, atUs: parseTime(lastTimestamp ?? eventTime) });
   }
   for (const warnings of byObject.values()) warnings.sort((a, b) => b.atUs - a.atUs);
   return byObject;

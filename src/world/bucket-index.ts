@@ -1,3 +1,4 @@
+import { getOrInsert } from '../protocol/collections.ts';
 import { Cells, type Cell } from './cell.ts';
 
 const NONE: readonly string[] = Object.freeze([]);
@@ -32,13 +33,10 @@ export class BucketIndex<R> {
 
   /** Ordered by key, bytewise; the same array until the bucket's members change. */
   keys(bucket: string): readonly string[] {
-    let list = this.lists.get(bucket);
-    if (!list) {
+    return getOrInsert(this.lists, bucket, () => {
       const members = this.members.get(bucket);
-      list = members ? [...members].sort((a, b) => (a < b ? -1 : a > b ? 1 : 0)) : NONE;
-      this.lists.set(bucket, list);
-    }
-    return list;
+      return members ? [...members].sort((a, b) => (a < b ? -1 : a > b ? 1 : 0)) : NONE;
+    });
   }
 
   count(bucket: string): number {

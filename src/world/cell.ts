@@ -1,3 +1,5 @@
+import { getOrInsert } from '../protocol/collections.ts';
+
 /** An observable value that works with zustand's `useStore`. */
 export interface Cell<T> {
   getState(): T;
@@ -17,17 +19,14 @@ export class Cells<T> {
 
   /** Returns the cell for a key. It stays the same object while it has subscribers. */
   cell(key: string): Cell<T> {
-    let cell = this.cells.get(key);
-    if (!cell) {
+    return getOrInsert(this.cells, key, () => {
       const getState = (): T => this.read(key);
-      cell = {
+      return {
         getState,
         getInitialState: getState,
         subscribe: (listener) => this.subscribe(key, listener as () => void),
       };
-      this.cells.set(key, cell);
-    }
-    return cell;
+    });
   }
 
   /** Notifies the subscribers of these keys. */
@@ -36,8 +35,7 @@ export class Cells<T> {
   }
 
   private subscribe(key: string, listener: () => void): () => void {
-    let watchers = this.listeners.get(key);
-    if (!watchers) this.listeners.set(key, (watchers = new Set()));
+    const watchers = getOrInsert(this.listeners, key, () => new Set());
     // Wrap the listener so that subscribing the same function twice creates two subscriptions.
     const own = (): void => listener();
     watchers.add(own);

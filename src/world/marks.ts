@@ -1,3 +1,4 @@
+import { append, getOrInsert } from '../protocol/collections.ts';
 import { indexAfter, type MarkRecord } from '../protocol/index.ts';
 import { Cells, type Cell } from './cell.ts';
 
@@ -46,9 +47,7 @@ export class Marks {
   /** All marks about an object key or actor ID, oldest first. Returns a new array after marks are added. */
   about(key: string): readonly MarkRecord[] {
     if (key === '') return this.all;
-    let answer = this.answers.get(key);
-    if (!answer) this.answers.set(key, (answer = this.byAbout.get(key)?.slice() ?? NONE));
-    return answer;
+    return getOrInsert(this.answers, key, () => this.byAbout.get(key)?.slice() ?? NONE);
   }
 
   /** A cell for `about(key)`. With '', it notifies on every mark but keeps the same array, so read with `between`. */
@@ -104,8 +103,6 @@ export class Marks {
   }
 
   private file(mark: MarkRecord): void {
-    const list = this.byAbout.get(mark.about);
-    if (list) list.push(mark);
-    else this.byAbout.set(mark.about, [mark]);
+    append(this.byAbout, mark.about, mark);
   }
 }

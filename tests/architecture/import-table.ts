@@ -20,6 +20,8 @@ const world = [...ground, 'yaml', 'simulation/linux', 'simulation/kinds', 'simul
 const types = ['kubernetes-types'];
 /** Encodings and hashes, which every room may use. */
 const everywhere = ['@exodus/bytes', '@noble/hashes'];
+/** Functions on maps and lists that import nothing, and that every room may use. */
+const generic = ['protocol/collections.ts', 'protocol/bisect.ts'];
 /** What a component shows of itself has one type, for it and for the page. */
 const shown = ['protocol/insides'];
 const ui = [...types, 'react', 'react-dom', 'i18next', 'framer-motion', 'radix-ui', 'zustand', 'lucide-react'];
@@ -349,6 +351,7 @@ export function roomOf(file: string): { readonly row: Room; readonly name: strin
 
 /** What stands against `from` importing `to` (both paths from src/), or undefined. */
 export function objection(from: string, to: string, typeOnly: boolean): string | undefined {
+  if (generic.includes(to)) return undefined;
   const importer = roomOf(from);
   const imported = roomOf(to);
   const [feature, other] = [featureOf(from), featureOf(to)];

@@ -13,6 +13,12 @@ function numberOf(address: string): number | undefined {
   return isAddress ? parts.reduce((sum, part) => sum * 256 + part, 0) : undefined;
 }
 
+/** Converts a valid IPv4 address to a number: `10.96.0.1` is 174063617. */
+export const ipv4Number = (address: string): number =>
+  address.split('.').reduce((sum, part) => sum * 256 + Number(part), 0);
+
+export const formatIPv4 = (number: number): string => [24, 16, 8, 0].map((shift) => (number >>> shift) & 255).join('.');
+
 /** The 16-bit groups of a valid IPv6 address. */
 function groupsOf(address: string): number[] {
   const [before, after = []] = address.split('::').map((half) =>

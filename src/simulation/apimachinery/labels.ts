@@ -1,3 +1,4 @@
+import { getOrInsert } from '../../protocol/collections.ts';
 import { compareStrings } from './equality.ts';
 import { requirementText, satisfies } from './label-requirement.ts';
 import type { LabelOperator, Labels, Requirement } from './label-requirement.ts';
@@ -51,11 +52,9 @@ export function selector(requirements: readonly Requirement[]): Selector {
  */
 export function selectorFromSet(labels: Labels | undefined): Selector {
   if (labels === undefined) return everything;
-  const known = setSelectors.get(labels);
-  if (known !== undefined) return known;
-  const made = selector(Object.entries(labels).map(([key, value]) => ({ key, operator: '=', values: [value] })));
-  setSelectors.set(labels, made);
-  return made;
+  return getOrInsert(setSelectors, labels, () =>
+    selector(Object.entries(labels).map(([key, value]) => ({ key, operator: '=', values: [value] }))),
+  );
 }
 
 // Selectors in API objects are frozen and shared, so conversions can be cached by identity.
@@ -75,11 +74,7 @@ const objectOperators: ReadonlyMap<string, LabelOperator> = new Map([
  */
 export function selectorFromLabelSelector(object: LabelSelector | undefined | null): Selector {
   if (object === undefined || object === null) return nothing;
-  const known = objectSelectors.get(object);
-  if (known !== undefined) return known;
-  const made = convertLabelSelector(object);
-  objectSelectors.set(object, made);
-  return made;
+  return getOrInsert(objectSelectors, object, convertLabelSelector);
 }
 
 function convertLabelSelector({ matchLabels, matchExpressions }: LabelSelector): Selector {

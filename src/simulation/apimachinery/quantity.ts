@@ -1,3 +1,5 @@
+import { BoundedCache, getOrInsert } from '../../protocol/collections.ts';
+
 /** A resource amount as the API writes it: '500m', '8Gi'. JSON may also carry a number. */
 export type Quantity = string;
 
@@ -25,7 +27,7 @@ const MEMO_LIMIT = 8_192;
 const decimalSuffixes: readonly string[] = ['n', 'u', 'm', '', 'k', 'M', 'G', 'T', 'P', 'E'];
 const binarySuffixes: readonly string[] = ['', 'Ki', 'Mi', 'Gi', 'Ti', 'Pi', 'Ei'];
 
-const memo = new Map<string, ParsedQuantity | string>();
+const memo = new BoundedCache<string, ParsedQuantity | string>(MEMO_LIMIT);
 
 /** The amount, or undefined when the text is malformed. Source: apimachinery api/resource, ParseQuantity. */
 export function parseQuantity(quantity: Quantity | number): ParsedQuantity | undefined {
@@ -41,12 +43,7 @@ export function quantityError(quantity: Quantity | number): string | undefined {
 
 function lookUp(quantity: Quantity | number): ParsedQuantity | string {
   const text = typeof quantity === 'string' ? quantity : String(quantity);
-  const known = memo.get(text);
-  if (known !== undefined) return known;
-  const parsed = parse(text);
-  if (memo.size >= MEMO_LIMIT) memo.clear();
-  memo.set(text, parsed);
-  return parsed;
+  return getOrInsert(memo, text, parse);
 }
 
 // Missing and malformed quantities count as zero. Validation rejects malformed ones before they're stored.

@@ -1,3 +1,5 @@
+import { BoundedCache, getOrInsert } from '../../protocol/collections.ts';
+
 export { humanDuration, shortHumanDuration } from './duration/human.ts';
 export { writtenInstant } from './duration/instant.ts';
 
@@ -10,8 +12,8 @@ const SECOND_US = 1_000_000;
 const DAY_SECONDS = 86_400;
 const MEMO_LIMIT = 4_096;
 
-const texts = new Map<number, string>();
-const instants = new Map<string, number>();
+const texts = new BoundedCache<number, string>(MEMO_LIMIT);
+const instants = new BoundedCache<string, number>(MEMO_LIMIT);
 
 /** metav1.Time: whole seconds, as '2025-01-01T00:00:05Z'. A fraction of a second is dropped. */
 export function formatTime(us: number): string {
@@ -26,17 +28,14 @@ export function formatMicroTime(us: number): string {
 }
 
 function secondText(second: number): string {
-  const known = texts.get(second);
-  if (known !== undefined) return known;
-  const day = Math.floor(second / DAY_SECONDS);
-  const rest = second - day * DAY_SECONDS;
-  const clock = [Math.floor(rest / 3600), Math.floor(rest / 60) % 60, rest % 60]
-    .map((n) => String(n).padStart(2, '0'))
-    .join(':');
-  const text = `${dateText(day + EPOCH_DAY)}T${clock}`;
-  if (texts.size >= MEMO_LIMIT) texts.clear();
-  texts.set(second, text);
-  return text;
+  return getOrInsert(texts, second, () => {
+    const day = Math.floor(second / DAY_SECONDS);
+    const rest = second - day * DAY_SECONDS;
+    const clock = [Math.floor(rest / 3600), Math.floor(rest / 60) % 60, rest % 60]
+      .map((n) => String(n).padStart(2, '0'))
+      .join(':');
+    return `${dateText(day + EPOCH_DAY)}T${clock}`;
+  });
 }
 
 // Days count from 0000-03-01, so that the leap day is the last of its year, in eras of 400 years.
@@ -66,12 +65,7 @@ function unixDayOf(year: number, month: number, dayOfMonth: number): number {
 
 /** Parses an RFC 3339 time into microseconds since EPOCH, dropping finer digits. Returns NaN if it's malformed. */
 export function parseTime(text: string): number {
-  const known = instants.get(text);
-  if (known !== undefined) return known;
-  const us = parseRfc3339(text);
-  if (instants.size >= MEMO_LIMIT) instants.clear();
-  instants.set(text, us);
-  return us;
+  return getOrInsert(instants, text, parseRfc3339);
 }
 
 /** Like parseTime, but returns undefined if the field is missing or malformed. */

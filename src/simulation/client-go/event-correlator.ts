@@ -1,4 +1,5 @@
 import type { Event } from 'kubernetes-types/core/v1.d.ts';
+import { getOrInsert } from '../../protocol/collections.ts';
 import type { Typed } from '../apimachinery/meta.ts';
 import type { Engine } from '../engine/index.ts';
 import { TokenBucket } from './rate-limit.ts';
@@ -87,9 +88,7 @@ export class EventCorrelator {
     const { fieldPath } = event.involvedObject;
     const key =
       fieldPath === undefined ? `${event.type}|${event.reason}` : `${event.type}|${event.reason}|${fieldPath}`;
-    let found = kin.get(key);
-    if (found === undefined) kin.set(key, (found = new Kin(this.engine.nowUs)));
-    return found;
+    return getOrInsert(kin, key, () => new Kin(this.engine.nowUs));
   }
 }
 

@@ -1,3 +1,4 @@
+import { memoized } from '../../protocol/collections.ts';
 import { type Release, releaseOf } from '../versions/index.ts';
 
 /**
@@ -69,22 +70,10 @@ export function mapSame<T>(list: T[], change: (element: T, index: number) => T):
   return result;
 }
 
-/** Memoizes a function of frozen, shared objects by their identity. */
-export function memoise<K extends object, V>(work: (key: K) => V): (key: K) => V {
-  const known = new WeakMap<K, V>();
-  return (key) => {
-    const before = known.get(key);
-    if (before !== undefined) return before;
-    const value = work(key);
-    known.set(key, value);
-    return value;
-  };
-}
-
-/** Like memoise, for a function whose result also depends on the API server's release, which defaults to v1.32. */
+/** Like memoized, for a function whose result also depends on the API server's release, which defaults to v1.32. */
 export function memoiseByRelease<K extends object, V>(
   work: (key: K, release: Release) => V,
 ): (key: K, release?: Release) => V {
-  const forRelease = memoise((release: Release) => memoise((key: K) => work(key, release)));
+  const forRelease = memoized((release: Release) => memoized((key: K) => work(key, release)));
   return (key, release = releaseOf()) => forRelease(release)(key);
 }

@@ -1,3 +1,4 @@
+import { groupBy } from '../../protocol/collections.ts';
 import type { LinuxProcess } from './process.ts';
 
 /**
@@ -46,12 +47,7 @@ const group = (requestMillicores: number, children: readonly Claim[], most = Inf
  * pkg/kubelet/cm/qos_container_manager_linux.go.
  */
 export function kubepods(processes: readonly LinuxProcess[], claims: ReadonlyMap<LinuxProcess, Claim>): Claim[] {
-  const pods = new Map<string, LinuxProcess[]>();
-  for (const process of processes) {
-    const { cgroup } = process.options;
-    const pod = cgroup.slice(0, cgroup.lastIndexOf('/'));
-    pods.set(pod, [...(pods.get(pod) ?? []), process]);
-  }
+  const pods = groupBy(processes, ({ options: { cgroup } }) => cgroup.slice(0, cgroup.lastIndexOf('/')));
   const classes: Record<string, Claim[]> = { Guaranteed: [], Burstable: [], BestEffort: [] };
   let burstable = 0;
   for (const containers of pods.values()) {

@@ -1,3 +1,4 @@
+import { getOrInsert } from '../../protocol/collections.ts';
 import type { Machine } from '../engine/index.ts';
 
 const GIB = 1_073_741_824;
@@ -47,7 +48,5 @@ const DISK = '/dev/vda1';
 
 /** Returns a machine's disk, which survives reboots. */
 export function diskOf({ disk }: Machine): Disk {
-  let found = disk.get(DISK) as Disk | undefined;
-  if (!found) disk.set(DISK, (found = new Disk()));
-  return found;
+  return getOrInsert(disk, DISK, () => new Disk()) as Disk;
 }

@@ -1,3 +1,4 @@
+import { getOrInsert } from '../../protocol/collections.ts';
 import type { Machine } from '../engine/index.ts';
 import { type Disk, diskOf } from './disk.ts';
 import { FileTree } from './file-tree.ts';
@@ -80,7 +81,5 @@ class MachineFiles extends FileTree {
 
 /** Returns a machine's files, which survive reboots. */
 export function machineFiles(machine: Machine): MachineFiles {
-  let files = machine.disk.get(FILES) as MachineFiles | undefined;
-  if (!files) machine.disk.set(FILES, (files = new MachineFiles(diskOf(machine), machine)));
-  return files;
+  return getOrInsert(machine.disk, FILES, () => new MachineFiles(diskOf(machine), machine)) as MachineFiles;
 }

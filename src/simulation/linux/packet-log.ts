@@ -1,3 +1,4 @@
+import { memoized } from '../../protocol/collections.ts';
 import type { FollowedPacket, FollowedRequest } from '../../protocol/insides/packets.ts';
 import type { Engine, Process, Task } from '../engine/index.ts';
 import { addOnward, type PacketTrail } from './packet-trail.ts';
@@ -107,13 +108,7 @@ class PacketLog {
   }
 }
 
-const logs = new WeakMap<Engine, PacketLog>();
-
-export function packetLogOf(engine: Engine): PacketLog {
-  let log = logs.get(engine);
-  if (!log) logs.set(engine, (log = new PacketLog()));
-  return log;
-}
+export const packetLogOf = memoized<Engine, PacketLog>(() => new PacketLog());
 
 /** Sends a packet and records its trail. Loopback packets aren't recorded. */
 export function* followed<Reply>(

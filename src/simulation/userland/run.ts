@@ -1,3 +1,4 @@
+import { BoundedCache, getOrInsert } from '../../protocol/collections.ts';
 import type { ProgramDescription, ProgramSpec } from '../contracts/programs.ts';
 import { hollowProgram, listenerOf, pretending } from './hollow.ts';
 import { accountsOf } from './images/accounts.ts';
@@ -11,8 +12,8 @@ import { baseName } from './shell/world.ts';
 import { catalogName } from './images/contents.ts';
 import { notFound } from '../contracts/exec-error.ts';
 
-const described = new Map<string, ProgramDescription>();
 const MAX_DESCRIBED = 2_000;
+const described = new BoundedCache<string, ProgramDescription>(MAX_DESCRIBED);
 
 /**
  * Returns the description of the program for a container's image and command. Identical containers share one
@@ -30,12 +31,7 @@ export function runProgram(spec: ProgramSpec): ProgramDescription {
     ...spec.command,
     ...spec.args,
   ].join('\n');
-  let description = described.get(key);
-  if (!description) {
-    if (described.size >= MAX_DESCRIBED) described.clear();
-    described.set(key, (description = find(spec)));
-  }
-  return description;
+  return getOrInsert(described, key, () => find(spec));
 }
 
 /** The resource usage of a shell or a shell tool. */

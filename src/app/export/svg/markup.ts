@@ -1,4 +1,5 @@
 import { bytesToHex } from '@noble/hashes/utils.js';
+import { getOrInsert } from '../../../protocol/collections.ts';
 
 type Attributes = Readonly<Record<string, string | number | undefined>>;
 
@@ -51,17 +52,15 @@ export class Drawing {
 
   /** Converts any CSS color to hex and opacity, because other programs don't know `color()` or `oklab()`. */
   color(css: string): { readonly hex: string; readonly alpha: number } {
-    let color = this.colors.get(css);
-    if (!color) {
+    return getOrInsert(this.colors, css, () => {
       this.context.clearRect(0, 0, 1, 1);
       this.context.fillStyle = 'transparent';
       this.context.fillStyle = css;
       this.context.fillRect(0, 0, 1, 1);
       const { data } = this.context.getImageData(0, 0, 1, 1);
       const hex = bytesToHex(Uint8Array.from(data.subarray(0, 3)));
-      this.colors.set(css, (color = { hex: `#${hex}`, alpha: data[3]! / 255 }));
-    }
-    return color;
+      return { hex: `#${hex}`, alpha: data[3]! / 255 };
+    });
   }
 
   paint(property: 'fill' | 'stroke', css: string, opacity = 1): Attributes {

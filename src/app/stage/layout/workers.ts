@@ -1,3 +1,4 @@
+import { append } from '../../../protocol/collections.ts';
 import { MAX_DETAILED_NODES } from '../../../protocol/index.ts';
 import { shortNames } from '../../kit/names/short-names.ts';
 import { bottomOf, clamp, equal, rightOf, splitColumns, type More, type Rect } from '../../kit/look/geometry.ts';
@@ -184,10 +185,7 @@ function bestRows(
 /** Groups nodes by zone. Both are sorted by name, with numbers in numeric order. */
 function byZone(workers: readonly Worker[]): Zones {
   const zones = new Map<string, string[]>();
-  for (const { name, zone } of workers) {
-    if (!zones.has(zone)) zones.set(zone, []);
-    zones.get(zone)!.push(name);
-  }
+  for (const { name, zone } of workers) append(zones, zone, name);
   return [...zones].sort(([a], [b]) => compareNames(a, b)).map(([zone, names]) => [zone, names.sort(compareNames)]);
 }
 

@@ -1,3 +1,4 @@
+import { getOrInsert } from '../../../protocol/collections.ts';
 import type { MessageKind } from '../../../protocol/index.ts';
 import type { Palette } from './sketch.ts';
 
@@ -55,9 +56,7 @@ export class Sprites {
   }
 
   get(kind: MessageKind): Canvas {
-    let sprite = this.drawn.get(kind);
-    if (!sprite) this.drawn.set(kind, (sprite = this.draw(kind)));
-    return sprite;
+    return getOrInsert(this.drawn, kind, () => this.draw(kind));
   }
 
   private draw(kind: MessageKind): Canvas {

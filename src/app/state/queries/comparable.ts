@@ -1,4 +1,5 @@
 import { copiesOf, inspectionOf, type TrafficStreamInspection } from '../../../protocol/index.ts';
+import { isInCidr } from '../../../simulation/apimachinery/cidr.ts';
 import { actionsOf } from './actions.ts';
 import { selects } from '../../../read-cluster/selectors.ts';
 import { viewUs } from '../time/playback.ts';
@@ -121,11 +122,4 @@ function isOverloaded({ world, tallies }: Store, machine: string, fromUs: number
       ({ example: { askedUs, tookUs, ip } }) =>
         askedUs > fromUs && tookUs >= TIMEOUT_US && ip !== undefined && !isInCidr(ip, cidr),
     );
-}
-
-function isInCidr(ip: string, cidr: string): boolean {
-  const [base = '', bits = '32'] = cidr.split('/');
-  const network = (address: string): number =>
-    Math.floor(address.split('.').reduce((sum, part) => sum * 256 + Number(part), 0) / 2 ** (32 - Number(bits)));
-  return network(ip) === network(base);
 }

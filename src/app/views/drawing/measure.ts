@@ -1,3 +1,4 @@
+import { BoundedCache, getOrInsert } from '../../../protocol/collections.ts';
 import { textWidth } from '../../kit/look/text-width.ts';
 import type { Font, Measure } from './model.ts';
 
@@ -19,17 +20,14 @@ export function createMeasure(): Measure {
   if (!context) return estimateWidth;
   const style = getComputedStyle(document.documentElement);
   const [sans, mono] = [style.getPropertyValue('--font-sans'), style.getPropertyValue('--font-mono')];
-  const widths = new Map<string, number>();
+  const widths = new BoundedCache<string, number>(MAX_CACHED);
   context.textRendering = 'geometricPrecision';
   return (text, font) => {
     const face = `${font.bold ? 600 : 400} ${sizeOf(font)}px`;
     const id = `${face}${font.mono ? 'm' : 's'}${text}`;
-    let width = widths.get(id);
-    if (width === undefined) {
-      if (widths.size >= MAX_CACHED) widths.clear();
+    return getOrInsert(widths, id, () => {
       context.font = `${face} ${font.mono ? mono : sans}`;
-      widths.set(id, (width = Math.ceil(context.measureText(text).width)));
-    }
-    return width;
+      return Math.ceil(context.measureText(text).width);
+    });
   };
 }

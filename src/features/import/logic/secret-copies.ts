@@ -1,5 +1,7 @@
 // Finds and replaces the copies of Secret values. The page runs this too, so it must not import the simulation's kinds.
 
+import { groupBy } from '../../../protocol/collections.ts';
+
 export const PLACEHOLDER = 'placeholder';
 
 /** Shorter values, such as `true` or a port, also occur by chance. */
@@ -36,11 +38,8 @@ const isCredential = (before: string, after: string): boolean =>
  * only where they're credentials.
  */
 export function replacerOf(values: readonly string[], publicNames: readonly string[] = []): Replace {
-  const byStart = new Map<string, string[]>();
-  for (const value of values.filter(({ length }) => length >= MIN_COPY_LENGTH).sort((a, b) => b.length - a.length)) {
-    const start = value.slice(0, MIN_COPY_LENGTH);
-    byStart.set(start, [...(byStart.get(start) ?? []), value]);
-  }
+  const longestFirst = values.filter(({ length }) => length >= MIN_COPY_LENGTH).sort((a, b) => b.length - a.length);
+  const byStart = groupBy(longestFirst, (value) => value.slice(0, MIN_COPY_LENGTH));
   return (text, label) => {
     let [result, from] = ['', 0];
     for (let at = 0; byStart.size > 0 && at < text.length; at++) {

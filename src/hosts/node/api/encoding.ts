@@ -1,3 +1,4 @@
+import { memoized } from '../../../protocol/collections.ts';
 import { goEscaped, inGoOrder, isCustomKind, mapTimestamps } from '../../../simulation/cluster/api.ts';
 import { markInstant } from './wall-clock.ts';
 
@@ -73,11 +74,8 @@ function withList(whole: Encodable, field: 'items' | 'rows', texts: readonly str
   return `${head.slice(0, -1)}${head === '{}' ? '' : ','}"${field}":[${texts.join(',')}]}`;
 }
 
-const events = new WeakMap<object, string>();
-
 /** Serializes one line of a watch. Watchers share event objects, so the result is cached. */
-export function encodeEvent(event: { readonly type: string; readonly object: unknown }): string {
-  let line = events.get(event);
-  if (line === undefined) events.set(event, (line = `{"type":"${event.type}","object":${encode(event.object)}}\n`));
-  return line;
-}
+export const encodeEvent = memoized(
+  (event: { readonly type: string; readonly object: unknown }): string =>
+    `{"type":"${event.type}","object":${encode(event.object)}}\n`,
+);

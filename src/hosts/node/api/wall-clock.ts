@@ -1,4 +1,5 @@
 import { randomBytes } from 'node:crypto';
+import { BoundedCache, getOrInsert, memoized } from '../../../protocol/collections.ts';
 import { type ApiRequest, mapRequestTimestamps } from '../../../simulation/cluster/api.ts';
 import type { ServerHost } from '../server-host.ts';
 
@@ -30,7 +31,7 @@ export class WallClock {
   private readonly speed: () => number;
   /** Always a whole number of seconds. */
   private offsetMs = 0;
-  private readonly texts = new Map<string, string>();
+  private readonly texts = new BoundedCache<string, string>(MOST_TEXTS);
 
   /**
    * `nowMs` is virtual ms since the start, `realMs` is ms since 1970, and `speed` is virtual seconds per real second.
@@ -65,11 +66,7 @@ export class WallClock {
   private shown(instant: string): string {
     const [, seconds, fraction = ''] = wholeInstant.exec(instant) ?? [];
     if (seconds === undefined) return instant;
-    let text = this.texts.get(seconds);
-    if (text === undefined) {
-      if (this.texts.size >= MOST_TEXTS) this.texts.clear();
-      this.texts.set(seconds, (text = this.moved(seconds, 0, this.offsetMs)));
-    }
+    const text = getOrInsert(this.texts, seconds, () => this.moved(seconds, 0, this.offsetMs));
     return `${text}${fraction}Z`;
   }
 
@@ -95,14 +92,8 @@ export class WallClock {
   }
 }
 
-const clocks = new WeakMap<ServerHost, WallClock>();
-
 /** The wall clock shared by all clients of a cluster. */
-export function wallClockOf(serverHost: ServerHost): WallClock {
-  let clock = clocks.get(serverHost);
-  if (clock === undefined) {
-    const speed = (): number => (typeof serverHost.speed === 'number' ? serverHost.speed : Infinity);
-    clocks.set(serverHost, (clock = new WallClock(() => serverHost.nowUs / 1000, Date.now, speed)));
-  }
-  return clock;
-}
+export const wallClockOf = memoized((serverHost: ServerHost): WallClock => {
+  const speed = (): number => (typeof serverHost.speed === 'number' ? serverHost.speed : Infinity);
+  return new WallClock(() => serverHost.nowUs / 1000, Date.now, speed);
+});

@@ -1,3 +1,4 @@
+import { append } from '../../../protocol/collections.ts';
 import { deepEqual } from '../equality.ts';
 import { type FieldSet, FieldSetBuilder, type Trail } from './field-set.ts';
 import {
@@ -114,9 +115,7 @@ function byElement(type: ListType, list: unknown): ReadonlyMap<PathElement, unkn
   for (const item of list) {
     const element = itemElement(type, item);
     if (isUnnamed(element)) continue;
-    const same = found.get(element);
-    if (same === undefined) found.set(element, [item]);
-    else same.push(item);
+    append(found, element, item);
   }
   return found;
 }

@@ -1,3 +1,4 @@
+import { append } from '../../../protocol/collections.ts';
 import { quote } from '../go-format.ts';
 import { failure, type Status } from '../status.ts';
 import type { Manager } from './managers.ts';
@@ -25,10 +26,6 @@ function messageOf(conflicts: readonly Conflict[]): string {
   if (conflicts.length === 1)
     return `Apply failed with 1 conflict: conflict with ${ownerText(first.owner)}: ${pathText(first.path)}`;
   const lines = new Map<string, string[]>();
-  for (const { owner, path } of conflicts) {
-    const heading = `conflicts with ${ownerText(owner)}:`;
-    const paths = lines.get(heading) ?? [];
-    lines.set(heading, [...paths, `- ${pathText(path)}`]);
-  }
+  for (const { owner, path } of conflicts) append(lines, `conflicts with ${ownerText(owner)}:`, `- ${pathText(path)}`);
   return `Apply failed with ${conflicts.length} conflicts: ${[...lines].flatMap(([heading, paths]) => [heading, ...paths]).join('\n')}`;
 }

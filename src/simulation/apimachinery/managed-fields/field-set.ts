@@ -1,3 +1,4 @@
+import { getOrInsert } from '../../../protocol/collections.ts';
 import { compareElements, fieldElement, type PathElement } from './path-element.ts';
 import type { MergeType } from './merge-type.ts';
 
@@ -169,9 +170,7 @@ export class FieldSetBuilder {
   private place(trail: Trail | undefined): Growing {
     if (trail === undefined) return (this.root ??= { own: false, children: new Map() });
     const { children } = this.place(trail.before);
-    let child = children.get(trail.element);
-    if (child === undefined) children.set(trail.element, (child = { own: false, children: new Map() }));
-    return child;
+    return getOrInsert(children, trail.element, () => ({ own: false, children: new Map() }));
   }
 }
 

@@ -1,3 +1,4 @@
+import { BoundedCache, getOrInsert } from '../../../protocol/collections.ts';
 import { LimitError } from '../limit-error.ts';
 import { compileBacktracking } from './backtracking.ts';
 import type { Offsets, RegExpEngine } from './engine.ts';
@@ -91,17 +92,14 @@ function matchOf(text: string, offsets: Offsets): RegExpMatch {
 }
 
 const MAX_CACHED = 500;
-const cache = new Map<string, SafeRegExp | string>();
+const cache = new BoundedCache<string, SafeRegExp | string>(MAX_CACHED);
 
 function cached(kind: string, source: string, compile: () => RegExpEngine | string): SafeRegExp | string {
   const key = `${kind}/${source}`;
-  let result = cache.get(key);
-  if (result === undefined) {
-    if (cache.size >= MAX_CACHED) cache.clear();
+  return getOrInsert(cache, key, () => {
     const engine = compile();
-    cache.set(key, (result = typeof engine === 'string' ? engine : new SafeRegExp(source, engine)));
-  }
-  return result;
+    return typeof engine === 'string' ? engine : new SafeRegExp(source, engine);
+  });
 }
 
 /**

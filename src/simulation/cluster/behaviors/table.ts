@@ -1,5 +1,6 @@
 import type { Behavior } from '../../../protocol/behaviors/behavior.ts';
 import { STAND_IN_DIGEST } from '../../../protocol/behaviors/stand-in.ts';
+import { BoundedCache, getOrInsert } from '../../../protocol/collections.ts';
 import { normalize, repositoryOf } from '../../components/containerd/image-name.ts';
 import type { ContainerRole, ImageOverride, ProgramExtension } from '../../contracts/image-overrides.ts';
 import type { Leniency } from '../../contracts/leniency.ts';
@@ -27,7 +28,7 @@ export class StandInTable {
   readonly startupSeconds: ReadonlyMap<string, number>;
   private readonly behaviors: ReadonlyMap<string, Behavior>;
   private readonly leniency: Leniency;
-  private readonly cache = new Map<string, Treatment>();
+  private readonly cache = new BoundedCache<string, Treatment>(MAX_CACHED);
 
   constructor(
     leniency: Leniency,
@@ -61,12 +62,7 @@ export class StandInTable {
 
   find(role: ContainerRole): Treatment {
     const key = `${role.workload} ${role.isMain} ${role.image}`;
-    let found = this.cache.get(key);
-    if (!found) {
-      if (this.cache.size >= MAX_CACHED) this.cache.clear();
-      this.cache.set(key, (found = this.decide(role)));
-    }
-    return found;
+    return getOrInsert(this.cache, key, () => this.decide(role));
   }
 
   private decide(role: ContainerRole): Treatment {

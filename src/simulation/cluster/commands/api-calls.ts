@@ -1,3 +1,4 @@
+import { getOrInsert } from '../../../protocol/collections.ts';
 import type { ApiCommand } from '../../../protocol/commands/commands.ts';
 import type {
   ApiRequest,
@@ -125,13 +126,11 @@ export class ApiCalls {
   /** Returns the client for a user and user agent. It has no rate limit, because the real client has its own. */
   private clientOf({ user, userAgent }: ApiRequest): Client {
     const key = `${user}\n${userAgent}`;
-    let client = this.clients.get(key);
-    if (client === undefined)
-      this.clients.set(
-        key,
-        (client = new Client(this.callers.kubectl, this.callers.connect(), { user, userAgent, qps: -1 })),
-      );
-    return client;
+    return getOrInsert(
+      this.clients,
+      key,
+      () => new Client(this.callers.kubectl, this.callers.connect(), { user, userAgent, qps: -1 }),
+    );
   }
 }
 

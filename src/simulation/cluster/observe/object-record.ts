@@ -1,4 +1,5 @@
 import type { Node, Pod, PodSpec } from 'kubernetes-types/core/v1.d.ts';
+import { memoized } from '../../../protocol/collections.ts';
 import type { Amounts, Cell, NodeSummary, ObjectRecord, PodSummary } from '../../../protocol/index.ts';
 import type { KubeObject } from '../../apimachinery/meta.ts';
 import { definitionValidationModule } from '../../kinds/apiextensions/lazy.ts';
@@ -16,7 +17,6 @@ import {
   RESIZE_PENDING,
   resizeCondition,
 } from '../../kinds/core/pod/resize-status.ts';
-import { memoise } from '../../kinds/fill.ts';
 import type { Printer } from '../../kinds/kind.ts';
 import { storedKinds } from '../../kinds/registry.ts';
 
@@ -54,7 +54,7 @@ export const isBuiltIn = (resource: string): boolean => printers.has(resource);
 const printerOf = (definition: Definition | undefined): Printer =>
   definition === undefined ? nameAndAge : customPrinterOf(definition);
 
-const customPrinterOf = memoise(({ spec: { versions } }: Definition): Printer => {
+const customPrinterOf = memoized(({ spec: { versions } }: Definition): Printer => {
   const [preferred] = versions.filter(({ served }) => served).sort((a, b) => compareVersions(b.name, a.name));
   // The write of the definition has loaded it.
   return preferred === undefined ? nameAndAge : definitionValidationModule.get().customPrinter(preferred);
@@ -94,7 +94,7 @@ function resizeOf(pod: Pod): Pick<PodSummary, 'resize'> {
 
 const noSpec: PodSpec = { containers: [] };
 
-const boundsOf = memoise((spec: PodSpec): Pick<PodSummary, 'requests' | 'limits'> => {
+const boundsOf = memoized((spec: PodSpec): Pick<PodSummary, 'requests' | 'limits'> => {
   const { milliCpu, memoryBytes } = podCeiling(spec);
   return {
     requests: amountsOf(podRequests(spec)),

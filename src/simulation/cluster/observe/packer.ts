@@ -1,4 +1,5 @@
 import type { PodSpec } from 'kubernetes-types/core/v1.d.ts';
+import { getOrInsert } from '../../../protocol/collections.ts';
 import {
   type FleetBlock,
   type FleetNode,
@@ -180,12 +181,11 @@ export class Packer {
   }
 
   private indexOf(name: string, zone: string): number {
-    let index = this.nodeIndex.get(name);
-    if (index === undefined) {
-      index = this.nodeList.push({ name, zone, state: 0, cpu: 0, memory: 0, pods: [] }) - 1;
-      this.nodeIndex.set(name, index);
-    }
-    return index;
+    return getOrInsert(
+      this.nodeIndex,
+      name,
+      () => this.nodeList.push({ name, zone, state: 0, cpu: 0, memory: 0, pods: [] }) - 1,
+    );
   }
 
   private changeNode(node: PackedNode, state: number, cpu: number, memory: number, atUs: number): void {
@@ -251,13 +251,11 @@ export class Packer {
     const owner = controllerOf(object);
     const { milliCpu: cpuMillicores, memoryBytes } = podRequests(object.spec as PodSpec);
     const known = `${owner?.uid ?? ''}|${cpuMillicores}|${memoryBytes}`;
-    let index = this.familyIndex.get(known);
-    if (index === undefined) {
-      index =
-        this.families.push({ root: this.rootOf(object), next: owner?.name ?? '', cpuMillicores, memoryBytes }) - 1;
-      this.familyIndex.set(known, index);
-    }
-    return index;
+    return getOrInsert(
+      this.familyIndex,
+      known,
+      () => this.families.push({ root: this.rootOf(object), next: owner?.name ?? '', cpuMillicores, memoryBytes }) - 1,
+    );
   }
 
   /** Returns the pod's top-level owner, such as `default/Deployment/web`, or '' if it has none. */

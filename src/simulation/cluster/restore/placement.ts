@@ -1,3 +1,4 @@
+import { groupBy } from '../../../protocol/collections.ts';
 import type { RunningWorkload } from '../../../protocol/scenarios/topology.ts';
 import type { KubeObject } from '../../apimachinery/meta.ts';
 import { milliValue, value } from '../../apimachinery/quantity.ts';
@@ -116,13 +117,7 @@ const repels = (node: KubeObject): boolean =>
 
 /** Returns the nodes' indexes, taking one from each zone in rotation. */
 function throughZones(nodes: readonly KubeObject[]): number[] {
-  const zones = new Map<string, number[]>();
-  nodes.forEach((node, index) => {
-    const zone = node.metadata.labels?.['topology.kubernetes.io/zone'] ?? '';
-    const list = zones.get(zone);
-    if (list) list.push(index);
-    else zones.set(zone, [index]);
-  });
+  const zones = groupBy(nodes.keys(), (index) => nodes[index].metadata.labels?.['topology.kubernetes.io/zone'] ?? '');
   const order: number[] = [];
   for (let turn = 0; order.length < nodes.length; turn++)
     for (const list of zones.values()) if (turn < list.length) order.push(list[turn]);

@@ -1,3 +1,4 @@
+import { bisect } from '../../../protocol/bisect.ts';
 import { isMessage, type Span, type Trace } from '../../engine/index.ts';
 import type { AssembledCluster } from '../assembly/cluster-parts.ts';
 import { type ChromeTrace, chromeTrace } from './chrome-trace.ts';
@@ -15,13 +16,8 @@ export function spansBetween({ engine: { trace } }: AssembledCluster, fromUs: nu
 
 /** Returns the ID of the first span at or after a time. IDs increase with time. */
 function firstFrom(trace: Trace, us: number): number {
-  let [low, high] = [trace.dropped + 1, trace.next];
-  while (low < high) {
-    const middle = (low + high) >>> 1;
-    if (atOf(trace.get(middle)!) < us) low = middle + 1;
-    else high = middle;
-  }
-  return low;
+  const first = trace.dropped + 1;
+  return first + bisect(trace.next - first, (index) => atOf(trace.get(first + index)!) < us);
 }
 
 /** The same spans in the Trace Event Format. `redact` is applied to each span first. */

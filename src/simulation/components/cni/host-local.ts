@@ -1,3 +1,5 @@
+import { getOrInsert } from '../../../protocol/collections.ts';
+import { formatIPv4, ipv4Number } from '../../apimachinery/cidr.ts';
 import type { Machine } from '../../engine/index.ts';
 
 /** An IPv4 subnet in numeric form. */
@@ -6,22 +8,18 @@ interface Subnet {
   readonly size: number;
 }
 
-const toText = (address: number): string =>
-  `${Math.floor(address / 0x1_00_00_00)}.${(address >>> 16) & 255}.${(address >>> 8) & 255}.${address & 255}`;
-
 function parseSubnet(cidr: string): Subnet | undefined {
-  const match = /^(\d+)\.(\d+)\.(\d+)\.(\d+)\/(\d+)$/.exec(cidr);
+  const match = /^(\d+\.\d+\.\d+\.\d+)\/(\d+)$/.exec(cidr);
   if (!match) return undefined;
-  const [a, b, c, d, bits] = match.slice(1).map(Number);
-  const size = 1 << (32 - bits);
-  const address = ((a * 256 + b) * 256 + c) * 256 + d;
+  const size = 1 << (32 - Number(match[2]));
+  const address = ipv4Number(match[1]);
   return { base: address - (address % size), size };
 }
 
 /** Formats a range's first and last host address as the plugin prints them. */
 export function rangeText(cidr: string): string {
   const subnet = parseSubnet(cidr);
-  return subnet ? `${toText(subnet.base + 1)}-${toText(subnet.base + subnet.size - 2)}` : cidr;
+  return subnet ? `${formatIPv4(subnet.base + 1)}-${formatIPv4(subnet.base + subnet.size - 2)}` : cidr;
 }
 
 /**
@@ -54,7 +52,7 @@ export class HostLocal {
       this.reserved.set(address, sandboxId);
       this.bySandbox.set(sandboxId, address);
       this.last = address;
-      return toText(address);
+      return formatIPv4(address);
     }
     return undefined;
   }
@@ -88,7 +86,5 @@ export class HostLocal {
 const DISK = 'cni/networks';
 
 export function hostLocalOf(machine: Machine): HostLocal {
-  let store = machine.disk.get(DISK) as HostLocal | undefined;
-  if (!store) machine.disk.set(DISK, (store = new HostLocal()));
-  return store;
+  return getOrInsert(machine.disk, DISK, () => new HostLocal()) as HostLocal;
 }

@@ -1,3 +1,4 @@
+import { getOrInsert } from '../../../protocol/collections.ts';
 import type { Container, Image, Sandbox } from '../../contracts/cri.ts';
 import { LOG_DIRECTORY } from '../../contracts/kubelet.ts';
 import type { ImageConfig } from '../../contracts/registry.ts';
@@ -167,9 +168,7 @@ export class Store {
   }
 
   pod(uid: string): PodRecord {
-    let pod = this.pods.get(uid);
-    if (!pod) this.pods.set(uid, (pod = { sandboxes: [], containers: [] }));
-    return pod;
+    return getOrInsert(this.pods, uid, () => ({ sandboxes: [], containers: [] }));
   }
 
   private forgetIfEmpty(uid: string, pod: PodRecord): void {

@@ -1,3 +1,4 @@
+import { BoundedCache, getOrInsert } from '../../../protocol/collections.ts';
 import type { KubeObject } from '../../apimachinery/meta.ts';
 import type { Credential } from '../../apimachinery/request.ts';
 import { isStatusFailure, type Status, unauthorized } from '../../apimachinery/status.ts';
@@ -35,7 +36,7 @@ export class Access implements Authorizer {
   private readonly lookup: (resource: string, namespace: string, name: string) => KubeObject | undefined;
   private readonly clock: { readonly nowUs: number };
   private readonly certificates = new Certificates();
-  private readonly disguises = new Map<string, UserInfo>();
+  private readonly disguises = new BoundedCache<string, UserInfo>(MEMORY);
   private opened: Future<void> | undefined;
 
   constructor(self: Actor, resources: ResourceTable, modes: readonly AuthorizationMode[]) {
@@ -95,12 +96,7 @@ export class Access implements Authorizer {
 
   private disguise(by: UserInfo, { impersonate }: Credential): UserInfo {
     const key = JSON.stringify([by.name, impersonate]);
-    let user = this.disguises.get(key);
-    if (user === undefined) {
-      if (this.disguises.size >= MEMORY) this.disguises.clear();
-      this.disguises.set(key, (user = impersonated(by, impersonate!)));
-    }
-    return user;
+    return getOrInsert(this.disguises, key, () => impersonated(by, impersonate!));
   }
 }
 

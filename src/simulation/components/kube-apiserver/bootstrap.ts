@@ -1,8 +1,9 @@
+import { formatIPv4 } from '../../apimachinery/cidr.ts';
 import type { KubeObject } from '../../apimachinery/meta.ts';
 import type { ApiRequest } from '../../apimachinery/request.ts';
 import type { Process } from '../../engine/index.ts';
 import { loopbackContext, SELF } from './loopback.ts';
-import { formatIPv4, parseIPv4 } from './registry/number-pool.ts';
+import { parseIPv4 } from './registry/number-pool.ts';
 import type { ApiServer } from './server.ts';
 
 const RETRY_US = 1_000_000;

@@ -1,25 +1,19 @@
+import { memoized } from '../../../protocol/collections.ts';
 import type { KubeObject } from '../../apimachinery/meta.ts';
 import type { Table, TableColumnDefinition, TableRow } from '../../apimachinery/request.ts';
 import type { Printer } from '../../kinds/kind.ts';
 import { withManagedFields } from './field-manager/present.ts';
 import type { Scope } from './scope.ts';
 
-const definitions = new WeakMap<Printer, readonly TableColumnDefinition[]>();
-
-function columnsOf(printer: Printer): readonly TableColumnDefinition[] {
-  let columns = definitions.get(printer);
-  if (columns === undefined) {
-    columns = printer.columns.map(({ name, type, format, description, priority }) => ({
-      name,
-      type,
-      format: format ?? (name === 'Name' ? 'name' : ''),
-      description,
-      priority,
-    }));
-    definitions.set(printer, columns);
-  }
-  return columns;
-}
+const columnsOf = memoized((printer: Printer): readonly TableColumnDefinition[] =>
+  printer.columns.map(({ name, type, format, description, priority }) => ({
+    name,
+    type,
+    format: format ?? (name === 'Name' ? 'name' : ''),
+    description,
+    priority,
+  })),
+);
 
 /**
  * Converts objects to a server-side Table. Source: kubernetes v1.32

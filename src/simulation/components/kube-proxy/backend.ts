@@ -1,3 +1,4 @@
+import { getOrInsert } from '../../../protocol/collections.ts';
 import type { Flow, Tables, TableTool, Translate } from '../../linux/index.ts';
 import { type ProxyNode, portsOf, type ServicePort, type SyncedService } from './service-ports.ts';
 
@@ -79,8 +80,6 @@ export class Services {
     const synced = this.byEntrance.get(entrance);
     if (!synced) return undefined;
     this.knownPorts ??= new WeakMap();
-    let ports = this.knownPorts.get(synced);
-    if (!ports) this.knownPorts.set(synced, (ports = portsOf(synced, this.place)));
-    return ports;
+    return getOrInsert(this.knownPorts, synced, () => portsOf(synced, this.place));
   }
 }

@@ -1,4 +1,5 @@
 // A node's rules as observers see them. Each result is computed once, because every traced packet asks for one.
+import { getOrInsert } from '../../../protocol/collections.ts';
 import type { ServiceRules } from '../../../protocol/insides/packets.ts';
 import type { Flow } from '../../linux/index.ts';
 import type { Services } from './backend.ts';
@@ -27,11 +28,9 @@ export function matchedRules(services: Services, mode: ServiceRules['mode'], flo
 
 /** The IP addresses of a Service's first few ready endpoints. */
 export function readyAddresses(synced: SyncedService): readonly string[] {
-  let addresses = addressesByService.get(synced);
-  if (!addresses) {
+  return getOrInsert(addressesByService, synced, () => {
     const all = synced.slices.flatMap(({ endpoints }) => endpoints);
     const ready = all.filter(({ conditions }) => conditions?.ready !== false).slice(0, MAX_LISTED);
-    addressesByService.set(synced, (addresses = ready.map((endpoint) => endpoint.addresses[0])));
-  }
-  return addresses;
+    return ready.map((endpoint) => endpoint.addresses[0]);
+  });
 }

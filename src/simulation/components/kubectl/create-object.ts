@@ -1,9 +1,10 @@
+import { apiVersionOf } from '../../apimachinery/group.ts';
 import { goEscaped } from '../../apimachinery/json-escapes.ts';
 import type { KubeObject } from '../../apimachinery/meta.ts';
 import { isStatusFailure } from '../../apimachinery/status.ts';
 import type { Process } from '../../engine/index.ts';
 import { withReleaseTimes } from '../../kinds/schema/null-times.ts';
-import { apiVersionOfMapping, type Mapping } from './arguments/mapping.ts';
+import { type Mapping } from './arguments/mapping.ts';
 import { inGoOrder } from '../../kinds/schema/in-go-order.ts';
 import { jsonInOrder } from './printers/json.ts';
 import type { Flags } from './arguments/parse.ts';
@@ -68,7 +69,7 @@ function print(session: Session, flags: Flags, mapping: Mapping, object: KubeObj
       inGoOrder({
         ...object,
         kind: object.kind ?? mapping.kind,
-        apiVersion: object.apiVersion ?? apiVersionOfMapping(mapping),
+        apiVersion: object.apiVersion ?? apiVersionOf(mapping),
         metadata,
       }),
     ),

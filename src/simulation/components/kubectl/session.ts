@@ -1,3 +1,4 @@
+import { apiVersionOf } from '../../apimachinery/group.ts';
 import type { KubeObject } from '../../apimachinery/meta.ts';
 import type { ApiRequest, ApiResponse, Credential, NonResourceResponse } from '../../apimachinery/request.ts';
 import { isStatusFailure, type Status } from '../../apimachinery/status.ts';
@@ -172,7 +173,7 @@ export class Session {
       if (isStatusFailure(reply)) return reply;
       const list = reply as KubeList;
       for (const item of list.items)
-        items.push(item.kind ? item : { ...item, apiVersion: apiVersion(mapping), kind: mapping.kind });
+        items.push(item.kind ? item : { ...item, apiVersion: apiVersionOf(mapping), kind: mapping.kind });
       token = list.metadata.continue;
     } while (token);
     return items;
@@ -192,9 +193,6 @@ interface KubeList {
   readonly items: readonly KubeObject[];
   readonly metadata: { readonly continue?: string };
 }
-
-const apiVersion = (mapping: Mapping): string =>
-  mapping.group === '' ? mapping.version : `${mapping.group}/${mapping.version}`;
 
 /** The part of a request that says which resource is meant. */
 export function placeOf(

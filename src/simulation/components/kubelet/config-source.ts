@@ -1,4 +1,5 @@
 import type { ConfigMap, Secret } from 'kubernetes-types/core/v1.d.ts';
+import { getOrInsert } from '../../../protocol/collections.ts';
 import { decodeBase64 } from '../../apimachinery/base64.ts';
 import type { Typed } from '../../apimachinery/meta.ts';
 import { isNotFound } from '../../apimachinery/status.ts';
@@ -54,11 +55,8 @@ function secretData(secret: Typed<Secret>): ReadonlyMap<string, string> {
 }
 
 function remembered(object: object, make: () => Map<string, string>): ReadonlyMap<string, string> {
-  let data = readable.get(object);
-  if (!data) {
+  return getOrInsert(readable, object, () => {
     const made = make();
-    data = new Map([...made].sort(([a], [b]) => (a < b ? -1 : a > b ? 1 : 0)));
-    readable.set(object, data);
-  }
-  return data;
+    return new Map([...made].sort(([a], [b]) => (a < b ? -1 : a > b ? 1 : 0)));
+  });
 }

@@ -1,3 +1,4 @@
+import { append } from '../../../protocol/collections.ts';
 import type { ResourceMetrics } from '../../contracts/kubelet.ts';
 import { type Actor, Future, isNetworkFailure, type Process } from '../../engine/index.ts';
 import { type MetricsPoint, Points } from './points.ts';
@@ -84,9 +85,7 @@ export class Scraper {
         const owner = `${namespace}/${pod}`;
         const key = `${owner}/${container}`;
         containers.set(key, { atUs, ...point });
-        const keys = pods.get(owner);
-        if (keys) keys.push(key);
-        else pods.set(owner, [key]);
+        append(pods, owner, key);
       }
     }
     this.nodes.store(nodes, false);

@@ -1,4 +1,4 @@
-import { memoise } from '../fill.ts';
+import { memoized } from '../../../protocol/collections.ts';
 import type { CelEnvironment } from '../cel/environment.ts';
 import { celModule } from '../cel/lazy.ts';
 import type { CelError, CelProgram, CelResult } from '../cel/program.ts';
@@ -42,7 +42,7 @@ function environmentOf(hasParams: boolean, hasVariables: boolean): CelEnvironmen
 }
 
 /** Compiled once for each spec. */
-export const programsOf: (spec: PolicySpec) => PolicyPrograms = memoise((spec: PolicySpec): PolicyPrograms => {
+export const programsOf: (spec: PolicySpec) => PolicyPrograms = memoized((spec: PolicySpec): PolicyPrograms => {
   const compile = (expression: string | undefined, result: CelResult, withVariables = true): CelProgram | CelError =>
     environmentOf(spec.paramKind !== undefined, withVariables).compile((expression ?? '').trim(), result);
   return {

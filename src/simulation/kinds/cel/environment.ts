@@ -1,4 +1,5 @@
 import type { Environment } from '@marcbachmann/cel-js';
+import { getOrInsert } from '../../../protocol/collections.ts';
 import { base } from './base.ts';
 import { equalValues } from './equality.ts';
 import { evaluateMetered, withLimits } from './limits.ts';
@@ -53,9 +54,7 @@ export class CelEnvironment {
   /** Compiles an expression, caching the result. */
   compile(expression: string, result: CelResult): CelProgram | CelError {
     const key = `${result} ${expression}`;
-    let program = this.programs.get(key);
-    if (program === undefined) this.programs.set(key, (program = this.compileAnew(expression, result)));
-    return program;
+    return getOrInsert(this.programs, key, () => this.compileAnew(expression, result));
   }
 
   private compileAnew(expression: string, result: CelResult): CelProgram | CelError {

@@ -4,6 +4,7 @@ import type {
   NetworkPolicyPort,
   NetworkPolicySpec,
 } from 'kubernetes-types/networking/v1.d.ts';
+import { isInCidr } from '../../apimachinery/cidr.ts';
 import { forbidden, goText, invalid, path, required } from '../../apimachinery/field.ts';
 import type { FieldError, Path } from '../../apimachinery/field.ts';
 import { quote } from '../../apimachinery/go-format.ts';
@@ -152,10 +153,5 @@ function isInside(inner: string, outer: string): boolean {
   if (Number(innerBits) <= Number(outerBits)) return false;
   if (innerAddress.includes(':') || outerAddress.includes(':'))
     return innerAddress.includes(':') && outerAddress.includes(':');
-  const shift = 32n - BigInt(outerBits);
-  return numberOf(innerAddress) >> shift === numberOf(outerAddress) >> shift;
-}
-
-function numberOf(address: string): bigint {
-  return address.split('.').reduce((number, octet) => (number << 8n) | BigInt(octet), 0n);
+  return isInCidr(innerAddress, `${outerAddress}/${Number(outerBits)}`);
 }

@@ -1,3 +1,4 @@
+import { getOrInsert } from '../../../protocol/collections.ts';
 import type { KubeObject } from '../../apimachinery/meta.ts';
 import type { ResourceList } from '../core/pod/amounts.ts';
 import { claimEvaluator } from './claims.ts';
@@ -57,11 +58,7 @@ const special = new Map<string, Evaluator>([
 /** Returns the evaluator for a resource such as `deployments.apps`, or undefined if it's never counted. */
 export function evaluatorFor(qualified: string): Evaluator | undefined {
   if (ignored.has(qualified)) return undefined;
-  const known = special.get(qualified);
-  if (known !== undefined) return known;
-  const made = counter(qualified);
-  special.set(qualified, made);
-  return made;
+  return getOrInsert(special, qualified, counter);
 }
 
 /** Source: kubernetes v1.32 staging apiserver pkg/quota/v1/generic/evaluator.go, objectCountEvaluator. */

@@ -1,11 +1,11 @@
 import type { Container, Pod, PodAffinityTerm, PodSpec } from 'kubernetes-types/core/v1.d.ts';
+import { memoized } from '../../../protocol/collections.ts';
 import { compareStrings } from '../../apimachinery/equality.ts';
 import { timeToUs } from '../../apimachinery/time.ts';
 import { podLimitList, podRequestList, type ResourceList } from '../core/pod/amounts.ts';
 import { podLevelResources } from '../core/pod/pod-level-resources.ts';
 import { countedSpec } from '../core/pod/resize-status.ts';
 import { isExtendedResource, isHugePages, isNativeResource } from '../core/resource-names.ts';
-import { memoise } from '../fill.ts';
 import type { Evaluator, ScopeSelector } from './evaluator.ts';
 
 const MEASURED = ['cpu', 'memory', 'ephemeral-storage'];
@@ -46,7 +46,7 @@ export function isCharged({ metadata = {}, status }: Pod, nowUs: number): boolea
   return nowUs <= timeToUs(deletionTimestamp as unknown as string)! + deletionGracePeriodSeconds * 1_000_000;
 }
 
-const computed = memoise((spec: PodSpec): ResourceList => ({
+const computed = memoized((spec: PodSpec): ResourceList => ({
   ...COUNTED_ONLY,
   ...listed(podRequestList(spec), podLimitList(spec)),
 }));
@@ -110,7 +110,7 @@ function ofClass(name: string, operator: string, values: readonly string[]): boo
 }
 
 /** Source: kubernetes v1.32 pkg/apis/core/v1/helper/qos, ComputePodQOS. */
-const isBestEffort = memoise((spec: PodSpec): boolean =>
+const isBestEffort = memoized((spec: PodSpec): boolean =>
   [{ resources: podLevelResources(spec) }, ...(spec.containers ?? []), ...(spec.initContainers ?? [])].every(
     ({ resources }) =>
       [resources?.requests, resources?.limits].every((list) =>

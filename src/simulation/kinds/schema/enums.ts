@@ -1,3 +1,4 @@
+import { getOrInsert } from '../../../protocol/collections.ts';
 import { enums } from './generated/enums.ts';
 
 /** The values that a field of a Go struct may have, sorted; undefined when it may have any. */
@@ -10,9 +11,7 @@ const parsed = new Map<string, ReadonlyMap<string, readonly string[]>>();
 function enumsOf(struct: string): ReadonlyMap<string, readonly string[]> | undefined {
   const text = enums[struct];
   if (text === undefined) return undefined;
-  let known = parsed.get(struct);
-  if (known === undefined) parsed.set(struct, (known = new Map(text.split(';').map(parseField))));
-  return known;
+  return getOrInsert(parsed, struct, () => new Map(text.split(';').map(parseField)));
 }
 
 function parseField(text: string): [string, readonly string[]] {

@@ -1,3 +1,4 @@
+import { getOrInsert } from '../../../protocol/collections.ts';
 import { compareStrings } from '../../apimachinery/equality.ts';
 import {
   anyType,
@@ -44,9 +45,7 @@ const roots: ReadonlySet<string> = new Set(Object.values(rootStructs));
 function mergeTypeOfStruct(schema: StructSchema, granular = false): MapType {
   const { name, release } = schema;
   const key = `${release.version} ${granular} ${name}`;
-  let type = structs.get(key);
-  if (type === undefined) structs.set(key, (type = new StructType(schema, !granular && atomicStructs.has(name))));
-  return type;
+  return getOrInsert(structs, key, () => new StructType(schema, !granular && atomicStructs.has(name)));
 }
 
 /** Structs can reference each other in cycles, so their fields are resolved lazily. */

@@ -1,3 +1,4 @@
+import { getOrInsert } from '../../../protocol/collections.ts';
 import { type Release, releaseOf } from '../../versions/index.ts';
 import { findLaterKind } from '../later-kind-names.ts';
 import { changesUpTo } from './changes.ts';
@@ -73,11 +74,8 @@ const schemas = new Map<Release, Map<string, StructSchema>>();
 
 /** Returns the schema of a Go struct in a release. It's parsed on first use. */
 export function structSchema(name: string, release = releaseOf()): StructSchema {
-  let ofRelease = schemas.get(release);
-  if (ofRelease === undefined) schemas.set(release, (ofRelease = new Map<string, StructSchema>()));
-  let schema = ofRelease.get(name);
-  if (schema === undefined) ofRelease.set(name, (schema = parseStruct(name, release)));
-  return schema;
+  const ofRelease = getOrInsert(schemas, release, () => new Map());
+  return getOrInsert(ofRelease, name, () => parseStruct(name, release));
 }
 
 export const structOf = ({ struct = '', release }: FieldType): StructSchema => structSchema(struct, release);

@@ -1,3 +1,4 @@
+import { getOrInsert } from '../../../protocol/collections.ts';
 import type { InspectionOf } from '../../../protocol/insides/index.ts';
 import type { ImageRegistryInspection } from '../../../protocol/insides/registry.ts';
 import type { ImageManifest, RegistryCall, RegistryError } from '../../contracts/registry.ts';
@@ -59,9 +60,7 @@ const hasUsualTag = (entry: CatalogueEntry, { repository, tag }: Reference): boo
 
 /** Pushed images are stored on disk, so they outlive the process. */
 function pushedTo({ disk }: Machine): Map<string, ImageManifest> {
-  let pushed = disk.get('pushed-images') as Map<string, ImageManifest> | undefined;
-  if (!pushed) disk.set('pushed-images', (pushed = new Map<string, ImageManifest>()));
-  return pushed;
+  return getOrInsert(disk, 'pushed-images', () => new Map<string, ImageManifest>()) as Map<string, ImageManifest>;
 }
 
 class ImageRegistry {
@@ -135,9 +134,7 @@ class ImageRegistry {
     if (pushed) return pushed;
     const { host, repository } = parseReference(image);
     if (repository.startsWith(OWN) || this.isOwn(`${host}/${repository}`)) return { error: DENIED, notFound: false };
-    let manifest = this.manifests.get(image);
-    if (!manifest) this.manifests.set(image, (manifest = this.find(image)));
-    return manifest;
+    return getOrInsert(this.manifests, image, () => this.find(image));
   }
 
   private find(image: string): ImageManifest | RegistryError {

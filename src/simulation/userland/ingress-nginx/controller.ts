@@ -1,4 +1,5 @@
 import type { Service } from 'kubernetes-types/core/v1.d.ts';
+import { getOrInsert } from '../../../protocol/collections.ts';
 import type { KubeObject, Typed } from '../../apimachinery/meta.ts';
 import type { ProgramIo } from '../../contracts/programs.ts';
 import {
@@ -269,9 +270,7 @@ class Controller {
   }
 
   private endpoints(upstream: Upstream): readonly Endpoint[] {
-    let known = this.addresses.get(upstream.name);
-    if (!known) this.addresses.set(upstream.name, (known = this.find(upstream)));
-    return known;
+    return getOrInsert(this.addresses, upstream.name, () => this.find(upstream));
   }
 
   private find({ service: key, port }: Upstream): readonly Endpoint[] {

@@ -1,3 +1,4 @@
+import { getOrInsert } from '../../../protocol/collections.ts';
 import type { InspectionOf } from '../../../protocol/insides/index.ts';
 import type { KubeObject } from '../../apimachinery/meta.ts';
 import { formatTime } from '../../apimachinery/time.ts';
@@ -177,14 +178,11 @@ class Controller {
 
   private endpoints({ service: key, port }: Backend): readonly Endpoint[] {
     const name = `${key}:${port}`;
-    let known = this.addresses.get(name);
-    if (!known) {
+    return getOrInsert(this.addresses, name, () => {
       const service = this.informers.informer(resources.services).store.get(key);
       const { store } = this.informers.informer(resources.endpointSlices);
-      known = service ? endpointsOf(service, String(port), store.byIndex(INDEX, key).values()) : [];
-      this.addresses.set(name, known);
-    }
-    return known;
+      return service ? endpointsOf(service, String(port), store.byIndex(INDEX, key).values()) : [];
+    });
   }
 
   private log(level: 'info' | 'error', msg: string, more: Readonly<Record<string, string | number | undefined>>): void {

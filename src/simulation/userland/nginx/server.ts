@@ -1,3 +1,4 @@
+import { getOrInsert } from '../../../protocol/collections.ts';
 import { ownPage } from './pages.ts';
 import { failOnLimit } from './patterns.ts';
 import type { HttpAnswer, HttpRequest, ProgramIo, ProgramWait } from '../../contracts/programs.ts';
@@ -34,16 +35,13 @@ const packaged = new Map<number, Loaded>();
 
 /** Returns the image's default configuration. Most containers use it, so it's parsed once and shared. */
 function packagedFor(port: number): Loaded {
-  let loaded = packaged.get(port);
-  if (!loaded) {
+  return getOrInsert(packaged, port, () => {
     const files = new Map(Object.entries(nginxFiles(port)));
     const list = (folder: string): string[] =>
       [...files.keys()].filter((path) => path.startsWith(`${folder}/`)).map((path) => path.slice(folder.length + 1));
     const read = readConfiguration({ read: (path) => files.get(path), list });
-    loaded = { site: siteOf(read as readonly Directive[]), isInFront: false, known: new Map() };
-    packaged.set(port, loaded);
-  }
-  return loaded;
+    return { site: siteOf(read as readonly Directive[]), isInFront: false, known: new Map() };
+  });
 }
 
 function isPackaged({ files }: ProgramIo, port: number): boolean {

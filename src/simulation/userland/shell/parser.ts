@@ -1,3 +1,4 @@
+import { BoundedCache, getOrInsert } from '../../../protocol/collections.ts';
 import { ConditionParser } from './condition-parser.ts';
 import { Reader, type Token } from './reader.ts';
 import {
@@ -23,17 +24,12 @@ const keywords = new Set([...closing, 'if', 'while', 'until', 'for', 'case', '{'
 const MAX_SCRIPTS = 2_000;
 /** The nesting limit, far above that of any handwritten script. */
 const MAX_DEPTH = 200;
-const scripts = new Map<string, List | SyntaxProblem>();
+const scripts = new BoundedCache<string, List | SyntaxProblem>(MAX_SCRIPTS);
 
 /** Parses a script, or returns its syntax error. Results are cached by text. */
 export function parseScript(script: string, isBash = true): List | SyntaxProblem {
   const key = (isBash ? 'bash ' : 'ash ') + script;
-  let parsed = scripts.get(key);
-  if (parsed === undefined) {
-    if (scripts.size >= MAX_SCRIPTS) scripts.clear();
-    scripts.set(key, (parsed = parse(script, isBash)));
-  }
-  return parsed;
+  return getOrInsert(scripts, key, () => parse(script, isBash));
 }
 
 function parse(script: string, isBash: boolean): List | SyntaxProblem {

@@ -1,3 +1,4 @@
+import { groupBy } from '../../../protocol/collections.ts';
 import { limitMessage } from '../../apimachinery/limit-error.ts';
 import { compareValues, evaluate, isAggregate, isTrue, type Named, type Sight } from './evaluate.ts';
 import type { SqlSurroundings } from './functions.ts';
@@ -125,12 +126,6 @@ function byPosition(by: Expression, shown: readonly Shown[]): Expression {
 
 function grouped(rows: readonly Row[], by: readonly Expression[], sight: (row: Row) => Sight): Sight[] {
   if (by.length === 0) return [{ ...sight(rows[0] ?? []), group: rows }];
-  const groups = new Map<string, Row[]>();
-  for (const row of rows) {
-    const key = JSON.stringify(by.map((one) => evaluate(one, sight(row))));
-    const group = groups.get(key);
-    if (group) group.push(row);
-    else groups.set(key, [row]);
-  }
+  const groups = groupBy(rows, (row) => JSON.stringify(by.map((one) => evaluate(one, sight(row)))));
   return [...groups.values()].map((group) => ({ ...sight(group[0]), group }));
 }

@@ -1,5 +1,6 @@
 import { useEffect, useState } from 'react';
 import { store } from '../../../../app/state/index.ts';
+import { getOrInsert } from '../../../../protocol/collections.ts';
 import type { FieldsAt } from '../../logic/manifest/field-check.ts';
 import { mistakeIn, type Mistake } from '../../logic/manifest/mistakes.ts';
 
@@ -9,16 +10,14 @@ function cachedSchemas(): FieldsAt {
   const answers = new Map<string, ReturnType<FieldsAt>>();
   return (place) => {
     const key = JSON.stringify(place);
-    const answer =
-      answers.get(key) ??
+    return getOrInsert(answers, key, () =>
       store()
         .session.ask({ about: 'schema', ...place })
         .then(
           ({ fields }) => fields,
           () => (answers.delete(key), []),
-        );
-    answers.set(key, answer);
-    return answer;
+        ),
+    );
   };
 }
 

@@ -1,4 +1,5 @@
 import { store } from '../../../../app/state/index.ts';
+import { getOrInsert } from '../../../../protocol/collections.ts';
 import { JobRunner } from '../../../../session/jobs/runner.ts';
 import type { TaskReply, TaskRequest, TaskScore, TaskStart, TaskWork } from '../../logic/graded/attempt.ts';
 import type { Lesson } from '../../logic/lesson.ts';
@@ -53,14 +54,12 @@ export class TaskJobs {
     wants?: TaskRequest['wants'],
   ): Promise<TaskReply> {
     const key = JSON.stringify([at, work, wants]);
-    const reply =
-      this.replies.get(key) ??
+    return getOrInsert(this.replies, key, () =>
       runner.run({ lesson: this.lesson, at, work, wants }).then((outcome) => {
         if ('result' in outcome) return outcome.result;
         this.replies.delete(key);
         throw new Error(outcome.detail || outcome.reason);
-      });
-    this.replies.set(key, reply);
-    return reply;
+      }),
+    );
   }
 }

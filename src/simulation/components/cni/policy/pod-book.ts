@@ -1,4 +1,5 @@
 import type { Pod } from 'kubernetes-types/core/v1.d.ts';
+import { memoized } from '../../../../protocol/collections.ts';
 import type { Engine } from '../../../engine/index.ts';
 import { objectKey, type Typed } from '../../../apimachinery/meta.ts';
 
@@ -55,11 +56,5 @@ export class PodBook {
   }
 }
 
-const books = new WeakMap<Engine, PodBook>();
-
 /** Returns the shared table for this simulation. */
-export function podBookOf(engine: Engine): PodBook {
-  let book = books.get(engine);
-  if (!book) books.set(engine, (book = new PodBook()));
-  return book;
-}
+export const podBookOf = memoized<Engine, PodBook>(() => new PodBook());

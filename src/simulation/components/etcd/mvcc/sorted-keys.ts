@@ -1,3 +1,5 @@
+import { bisect } from '../../../../protocol/bisect.ts';
+
 const CHUNK_MAX = 512;
 
 /**
@@ -56,25 +58,10 @@ export class SortedKeys {
 
   /** The chunk that holds the key or would hold it. There must be a chunk. */
   private chunkOf(key: string): number {
-    let low = 0;
-    let high = this.chunks.length - 1;
-    while (low < high) {
-      const middle = (low + high + 1) >> 1;
-      if (this.chunks[middle][0] <= key) low = middle;
-      else high = middle - 1;
-    }
-    return low;
+    return bisect(this.chunks.length - 1, (index) => this.chunks[index + 1][0] <= key);
   }
 }
 
 /** The first index whose key is not before `key`. */
-function lowerBound(chunk: readonly string[], key: string): number {
-  let low = 0;
-  let high = chunk.length;
-  while (low < high) {
-    const middle = (low + high) >> 1;
-    if (chunk[middle] < key) low = middle + 1;
-    else high = middle;
-  }
-  return low;
-}
+const lowerBound = (chunk: readonly string[], key: string): number =>
+  bisect(chunk.length, (index) => chunk[index] < key);

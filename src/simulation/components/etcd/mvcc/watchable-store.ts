@@ -1,3 +1,4 @@
+import { append } from '../../../../protocol/collections.ts';
 import type { EtcdEvent, WatchRequest, WatchResponse } from '../../../contracts/etcd.ts';
 import type { MvccStore } from './store.ts';
 import { WatcherGroup } from './watcher-group.ts';
@@ -69,7 +70,7 @@ export class WatchableStore {
       return;
     }
     const batches = new Map<StoreWatcher, EtcdEvent[]>();
-    for (const event of events) this.synced.visit(event.kv.key, (watcher) => push(batches, watcher, event));
+    for (const event of events) this.synced.visit(event.kv.key, (watcher) => append(batches, watcher, event));
     for (const [watcher, batch] of batches) this.deliver(watcher, { revision: batch[0].kv.modRevision, events: batch });
   }
 
@@ -113,10 +114,4 @@ export class WatchableStore {
     watcher.nextRevision = response.revision + 1;
     watcher.send(response);
   }
-}
-
-function push<K, V>(lists: Map<K, V[]>, key: K, value: V): void {
-  const list = lists.get(key);
-  if (list === undefined) lists.set(key, [value]);
-  else list.push(value);
 }

@@ -1,3 +1,5 @@
+import { bisect } from '../../../../protocol/bisect.ts';
+
 /** A watcher of the keys in [from, to), or from `from` on when `to` is undefined. */
 export interface Watcher {
   readonly from: string;
@@ -46,14 +48,7 @@ export class WatcherGroup<W extends Watcher> {
 
   /** The first index whose watcher starts after `key`. */
   private startingAfter(key: string): number {
-    let low = 0;
-    let high = this.sorted.length;
-    while (low < high) {
-      const middle = (low + high) >> 1;
-      if (this.sorted[middle].from <= key) low = middle + 1;
-      else high = middle;
-    }
-    return low;
+    return bisect(this.sorted.length, (index) => this.sorted[index].from <= key);
   }
 
   private measure(): void {

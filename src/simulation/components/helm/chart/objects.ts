@@ -8,8 +8,9 @@ import {
   metered,
   withMethods,
 } from '../../../apimachinery/go-template/values.ts';
+import { apiVersionOf } from '../../../apimachinery/group.ts';
 import { splitNames } from '../../../contracts/support.ts';
-import { apiVersionOfMapping, type Mapping } from '../../kubectl/arguments/mapping.ts';
+import { type Mapping } from '../../kubectl/arguments/mapping.ts';
 import { fail } from '../error.ts';
 import { yamlOf } from '../functions/encodings.ts';
 import { baseName } from '../functions/strings.ts';
@@ -29,9 +30,7 @@ export interface Capabilities {
 }
 
 export const apiVersionsOf = (mappings: readonly Mapping[]): string[] => [
-  ...new Set(
-    mappings.flatMap((mapping) => [apiVersionOfMapping(mapping), `${apiVersionOfMapping(mapping)}/${mapping.kind}`]),
-  ),
+  ...new Set(mappings.flatMap((mapping) => [apiVersionOf(mapping), `${apiVersionOf(mapping)}/${mapping.kind}`])),
 ];
 
 export function capabilitiesObject({ kubeVersion, apiVersions }: Capabilities): Dict {

@@ -2,12 +2,12 @@ import { Budget, MAX_STEPS } from '../../../apimachinery/go-template/budget.ts';
 import { TemplateError } from '../../../apimachinery/go-template/error.ts';
 import { Templates } from '../../../apimachinery/go-template/templates.ts';
 import { type Dict, fromObject, type Value } from '../../../apimachinery/go-template/values.ts';
+import { apiVersionOf } from '../../../apimachinery/group.ts';
 import { limitMessage } from '../../../apimachinery/limit-error.ts';
 import { isNotFound } from '../../../apimachinery/status.ts';
 import type { Process } from '../../../engine/index.ts';
 import { kinds } from '../../../kinds/registry.ts';
 import { discover } from '../../kubectl/arguments/discovered.ts';
-import { apiVersionOfMapping } from '../../kubectl/arguments/mapping.ts';
 import { isSubstitute, substituteNote, unreadValues } from '../chart/catalog.ts';
 import { type Chart, type ChartFiles, chartsIn } from '../chart/chart.ts';
 import { apiVersionsOf } from '../chart/objects.ts';
@@ -76,7 +76,7 @@ export function* render(helm: Helm, rendering: Rendering): Process<ChartFiles> {
   const { chart, values, isOnline, name } = rendering;
   noteLimits(helm, rendering);
   // Without a cluster, Helm knows the built-in groups, but not their kinds.
-  const served = isOnline ? apiVersionsOf([...kinds, ...(yield* discover(session))]) : kinds.map(apiVersionOfMapping);
+  const served = isOnline ? apiVersionsOf([...kinds, ...(yield* discover(session))]) : kinds.map(apiVersionOf);
   const answers = new Map<string, unknown>();
   const lookup = (...query: Query): Value => {
     if (!answers.has(JSON.stringify(query))) throw new PendingLookup(JSON.stringify(query));

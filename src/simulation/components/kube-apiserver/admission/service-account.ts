@@ -1,4 +1,5 @@
 import type { Container, PodSpec, ServiceAccount, Volume, VolumeMount } from 'kubernetes-types/core/v1.d.ts';
+import { getOrInsert } from '../../../../protocol/collections.ts';
 import type { KubeObject } from '../../../apimachinery/meta.ts';
 import { randomSuffix } from '../../../apimachinery/names.ts';
 import { forbidden, type Status } from '../../../apimachinery/status.ts';
@@ -20,12 +21,8 @@ export function serviceAccount(world: AdmissionWorld): AdmissionPlugin {
   /** Applies the account to the spec. The result is cached for each template and account. */
   const withAccount = (spec: PodSpec, account: ServiceAccount, about: string): PodSpec => {
     const key = `${account.metadata!.uid}/${account.metadata!.resourceVersion}`;
-    let known = mounted.get(spec);
-    if (known === undefined) mounted.set(spec, (known = new Map<string, PodSpec>()));
-    let result = known.get(key);
-    if (result === undefined)
-      known.set(key, (result = mount(spec, account, () => randomSuffix(5, world.chanceFor(about)))));
-    return result;
+    const known = getOrInsert(mounted, spec, () => new Map());
+    return getOrInsert(known, key, () => mount(spec, account, () => randomSuffix(5, world.chanceFor(about))));
   };
 
   return {

@@ -1,10 +1,10 @@
+import { memoized } from '../../../../protocol/collections.ts';
 import type { KubeObject } from '../../../apimachinery/meta.ts';
 import type { Task } from '../../../engine/index.ts';
 import { definitionValidationModule } from '../../../kinds/apiextensions/lazy.ts';
 import { addDefaults, hasDefaults } from '../../../kinds/apiextensions/structural/default.ts';
 import { prune } from '../../../kinds/apiextensions/structural/prune.ts';
 import { type Definition, isConditionTrue } from '../../../kinds/apiextensions/version.ts';
-import { memoise } from '../../../kinds/fill.ts';
 import type { Kind } from '../../../kinds/kind.ts';
 import type { ApiResource } from '../api-resource.ts';
 import type { Cacher } from '../cacher/cacher.ts';
@@ -94,7 +94,7 @@ function conversionFor(kind: Kind, storage: string): Conversion | undefined {
   const { schema = {}, group, version } = kind;
   if (version === storage && !hasDefaults(schema)) return undefined;
   const apiVersion = `${group}/${version}`;
-  const fromStored = memoise((object: KubeObject): KubeObject => {
+  const fromStored = memoized((object: KubeObject): KubeObject => {
     const pruned = prune(object, schema).object as unknown as KubeObject;
     const whole = addDefaults(pruned, schema);
     return whole.apiVersion === apiVersion ? whole : { ...whole, apiVersion };

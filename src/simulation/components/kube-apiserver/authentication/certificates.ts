@@ -1,3 +1,4 @@
+import { getOrInsert } from '../../../../protocol/collections.ts';
 import { anonymous, AUTHENTICATED, groupsOf, type UserInfo } from '../authentication.ts';
 
 /**
@@ -11,27 +12,18 @@ export class Certificates {
 
   /** Returns the user for one of the cluster's own certificates, whose groups follow from its name. */
   user(name: string): UserInfo {
-    let user = this.known.get(name);
-    if (user === undefined)
-      this.known.set(
-        name,
-        (user =
-          name === '' || name === anonymous.name
-            ? anonymous
-            : Object.freeze({ name, groups: Object.freeze([...groupsOf(name), AUTHENTICATED]) })),
-      );
-    return user;
+    return getOrInsert(this.known, name, () =>
+      name === '' || name === anonymous.name
+        ? anonymous
+        : Object.freeze({ name, groups: Object.freeze([...groupsOf(name), AUTHENTICATED]) }),
+    );
   }
 
   /** Returns the user for a certificate supplied by the client. */
   stranger(name: string, groups: readonly string[]): UserInfo {
     const key = JSON.stringify([name, groups]);
-    let user = this.strangers.get(key);
-    if (user === undefined)
-      this.strangers.set(
-        key,
-        (user = Object.freeze({ name, groups: Object.freeze([...groups, AUTHENTICATED]), outside: true })),
-      );
-    return user;
+    return getOrInsert(this.strangers, key, () =>
+      Object.freeze({ name, groups: Object.freeze([...groups, AUTHENTICATED]), outside: true }),
+    );
   }
 }

@@ -1,3 +1,4 @@
+import { getOrInsert } from '../../../../protocol/collections.ts';
 import { verifyToken } from '../../../apimachinery/jwt.ts';
 import type { KubeObject } from '../../../apimachinery/meta.ts';
 import { EPOCH_UNIX_SECONDS, parseTime } from '../../../apimachinery/time.ts';
@@ -92,17 +93,15 @@ export class ServiceAccountTokens {
   }
 
   private userOf(token: string, { jti, 'kubernetes.io': { namespace, serviceaccount, pod, node } }: Claims): UserInfo {
-    let user = this.users.get(token);
-    if (user !== undefined) return user;
-    const place = 'authentication.kubernetes.io';
-    const extra = {
-      [`${place}/credential-id`]: [`JTI=${jti}`],
-      ...(node ? { [`${place}/node-name`]: [node.name], [`${place}/node-uid`]: [node.uid] } : {}),
-      ...(pod ? { [`${place}/pod-name`]: [pod.name], [`${place}/pod-uid`]: [pod.uid] } : {}),
-    };
-    user = accountUser(namespace, serviceaccount.name, serviceaccount.uid, extra);
-    this.users.set(token, user);
-    return user;
+    return getOrInsert(this.users, token, () => {
+      const place = 'authentication.kubernetes.io';
+      const extra = {
+        [`${place}/credential-id`]: [`JTI=${jti}`],
+        ...(node ? { [`${place}/node-name`]: [node.name], [`${place}/node-uid`]: [node.uid] } : {}),
+        ...(pod ? { [`${place}/pod-name`]: [pod.name], [`${place}/pod-uid`]: [pod.uid] } : {}),
+      };
+      return accountUser(namespace, serviceaccount.name, serviceaccount.uid, extra);
+    });
   }
 
   private believeLegacy(token: string, claims: LegacyClaims): Believed | string {
@@ -114,8 +113,7 @@ export class ServiceAccountTokens {
     const uid = claims['kubernetes.io/serviceaccount/service-account.uid'];
     const gone = this.missing('serviceaccounts', namespace, { name, uid }, 'service account');
     if (gone) return `[invalid bearer token, ${gone}]`;
-    let user = this.users.get(token);
-    if (user === undefined) this.users.set(token, (user = accountUser(namespace, name, uid, undefined)));
+    const user = getOrInsert(this.users, token, () => accountUser(namespace, name, uid, undefined));
     return { user, audiences: [ISSUER] };
   }
 }

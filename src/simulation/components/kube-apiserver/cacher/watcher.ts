@@ -1,3 +1,4 @@
+import { getOrInsert } from '../../../../protocol/collections.ts';
 import type { KubeObject } from '../../../apimachinery/meta.ts';
 import type { WatchEvent } from '../../../apimachinery/request.ts';
 import type { Stream } from '../../../engine/index.ts';
@@ -79,16 +80,11 @@ const methods = new Map<string, Readonly<Record<WatchEvent['type'], string>>>();
 
 /** Returns the cached method names for a resource's watch events, such as `MODIFIED pods`. */
 function methodsOf(resource: string): Readonly<Record<WatchEvent['type'], string>> {
-  let found = methods.get(resource);
-  if (found === undefined) {
-    found = {
-      ADDED: `ADDED ${resource}`,
-      MODIFIED: `MODIFIED ${resource}`,
-      DELETED: `DELETED ${resource}`,
-      BOOKMARK: `BOOKMARK ${resource}`,
-      ERROR: `ERROR ${resource}`,
-    };
-    methods.set(resource, found);
-  }
-  return found;
+  return getOrInsert(methods, resource, () => ({
+    ADDED: `ADDED ${resource}`,
+    MODIFIED: `MODIFIED ${resource}`,
+    DELETED: `DELETED ${resource}`,
+    BOOKMARK: `BOOKMARK ${resource}`,
+    ERROR: `ERROR ${resource}`,
+  }));
 }

@@ -1,3 +1,4 @@
+import { bisect } from '../../../../protocol/bisect.ts';
 import type { CacheEvent } from './event.ts';
 
 /** Source: kubernetes v1.32 staging/src/k8s.io/apiserver/pkg/storage/cacher/watch_cache.go. */
@@ -43,14 +44,8 @@ export class EventWindow {
   /** Events after `revision`, oldest first, or undefined when some of them are gone. */
   since(revision: number): readonly CacheEvent[] | undefined {
     if (revision < this.after) return undefined;
-    let low = this.head;
-    let high = this.events.length;
-    while (low < high) {
-      const middle = (low + high) >> 1;
-      if (this.events[middle].revision <= revision) low = middle + 1;
-      else high = middle;
-    }
-    return this.events.slice(low);
+    const { events, head } = this;
+    return events.slice(head + bisect(events.length - head, (index) => events[head + index].revision <= revision));
   }
 
   private drop(): void {

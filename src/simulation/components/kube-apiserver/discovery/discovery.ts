@@ -1,3 +1,4 @@
+import { getOrInsert } from '../../../../protocol/collections.ts';
 import { apiVersionOf } from '../../../apimachinery/group.ts';
 import type { NonResourceRequest, NonResourceResponse } from '../../../apimachinery/request.ts';
 import { serviceUnavailable } from '../../../apimachinery/status.ts';
@@ -126,9 +127,7 @@ export class Discovery {
 
   private spec(group: string, served: ServedVersion): object {
     const key = apiVersionOf({ group, version: served.version });
-    let spec = this.specs.get(key);
-    if (spec === undefined) this.specs.set(key, (spec = openApiModule.get().openApiSpec(group, served, this.release)));
-    return spec;
+    return getOrInsert(this.specs, key, () => openApiModule.get().openApiSpec(group, served, this.release));
   }
 
   /** The JSON document is complete. The protobuf one has only a version and title, because its clients can use v3. */

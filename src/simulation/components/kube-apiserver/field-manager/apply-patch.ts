@@ -1,4 +1,4 @@
-import { compareStrings } from '../../../apimachinery/equality.ts';
+import { canonicalJson } from '../../../apimachinery/equality.ts';
 import { applyConflict } from '../../../apimachinery/managed-fields/conflict.ts';
 import { type Managed, type Manager, nobody } from '../../../apimachinery/managed-fields/managers.ts';
 import {
@@ -114,16 +114,5 @@ function upgrade(
 /** Source: lastappliedupdater.go, Apply. */
 function keepAnnotation(scope: Scope, object: KubeObject, config: KubeObject): KubeObject {
   const old = object.metadata?.annotations?.[LAST_APPLIED];
-  return scope.query.fieldManager !== KUBECTL || !old ? object : withLastApplied(object, sorted(config));
-}
-
-/** Serializes JSON with sorted keys, as Go does for decoded data. */
-function sorted(value: unknown): string {
-  if (Array.isArray(value)) return `[${value.map(sorted).join(',')}]`;
-  if (typeof value !== 'object' || value === null) return JSON.stringify(value) ?? 'null';
-  const map = value as Readonly<Record<string, unknown>>;
-  const keys = Object.keys(map)
-    .filter((key) => map[key] !== undefined)
-    .sort(compareStrings);
-  return `{${keys.map((key) => `${JSON.stringify(key)}:${sorted(map[key])}`).join(',')}}`;
+  return scope.query.fieldManager !== KUBECTL || !old ? object : withLastApplied(object, canonicalJson(config));
 }

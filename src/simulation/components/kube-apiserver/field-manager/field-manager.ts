@@ -1,3 +1,4 @@
+import { BoundedCache, getOrInsert } from '../../../../protocol/collections.ts';
 import type { KubeObject } from '../../../apimachinery/meta.ts';
 import type { Clock } from '../clock.ts';
 import type { Scope } from '../scope.ts';
@@ -5,18 +6,13 @@ import { Ledger, ledgerOf, notBorn } from './ledger.ts';
 
 /** Bounds the cache, because external clients can send any user agent. */
 const MAX_MANAGERS = 2_000;
-const managers = new Map<string, string>();
+const managers = new BoundedCache<string, string>(MAX_MANAGERS);
 
 /** The manager that a client names, or the first word of its user agent. Source: apiserver endpoints/handlers/create.go, managerOrUserAgent. */
 function managerOf({ request }: Scope): string {
   const named = request.query?.fieldManager;
   if (named !== undefined && named !== '') return named;
-  let manager = managers.get(request.userAgent);
-  if (manager === undefined) {
-    if (managers.size >= MAX_MANAGERS) managers.clear();
-    managers.set(request.userAgent, (manager = fromUserAgent(request.userAgent)));
-  }
-  return manager;
+  return getOrInsert(managers, request.userAgent, fromUserAgent);
 }
 
 const MANAGER_MAX = 128;

@@ -1,3 +1,4 @@
+import { getOrInsert } from '../../../../protocol/collections.ts';
 import { FieldSet } from '../../../apimachinery/managed-fields/field-set.ts';
 import type { MapType } from '../../../apimachinery/managed-fields/merge-type.ts';
 import type { Rules } from '../../../apimachinery/managed-fields/updater.ts';
@@ -26,13 +27,9 @@ export function rulesFor(
   { kind, release }: { readonly kind: Kind; readonly release: Release },
   subresource: string,
 ): Rules {
-  let ofKind = known.get(kind);
-  if (ofKind === undefined) known.set(kind, (ofKind = new Map<string, Rules>()));
+  const ofKind = getOrInsert(known, kind, () => new Map());
   const key = release.version + subresource;
-  let rules = ofKind.get(key);
-  if (rules === undefined)
-    ofKind.set(key, (rules = { type: typeOf(kind, release), ignored: ignoredBy(kind, subresource) }));
-  return rules;
+  return getOrInsert(ofKind, key, () => ({ type: typeOf(kind, release), ignored: ignoredBy(kind, subresource) }));
 }
 
 function typeOf(kind: Kind, release: Release): MapType {

@@ -1,4 +1,5 @@
 import type { Subject } from 'kubernetes-types/rbac/v1.d.ts';
+import { getOrInsert } from '../../../../protocol/collections.ts';
 import { ruleMatches } from '../../../apimachinery/policy-rule.ts';
 import { notFound } from '../../../apimachinery/status.ts';
 import type { UserInfo } from '../authentication.ts';
@@ -43,19 +44,15 @@ export class RbacAuthorizer implements Authorizer {
       this.generation = this.books.generation;
       this.known = new WeakMap();
     }
-    let known = this.known.get(user);
-    if (known === undefined)
-      this.known.set(
-        user,
-        (known = { cluster: this.books.grants(user, ''), byNamespace: new Map(), decisions: new Decisions() }),
-      );
-    return known;
+    return getOrInsert(this.known, user, () => ({
+      cluster: this.books.grants(user, ''),
+      byNamespace: new Map(),
+      decisions: new Decisions(),
+    }));
   }
 
   private inNamespace(user: UserInfo, namespace: string, { byNamespace }: Known): readonly Grant[] {
-    let grants = byNamespace.get(namespace);
-    if (grants === undefined) byNamespace.set(namespace, (grants = this.books.grants(user, namespace)));
-    return grants;
+    return getOrInsert(byNamespace, namespace, () => this.books.grants(user, namespace));
   }
 
   private decide(attributes: Attributes, known: Known): AccessVerdict {

@@ -1,4 +1,5 @@
 import type { PolicyRule, RoleRef, Subject } from 'kubernetes-types/rbac/v1.d.ts';
+import { append, getOrInsert } from '../../../../protocol/collections.ts';
 import type { KubeObject } from '../../../apimachinery/meta.ts';
 import type { ApiResource, ResourceTable } from '../api-resource.ts';
 import { serviceAccountUser, type UserInfo } from '../authentication.ts';
@@ -86,16 +87,13 @@ export class RbacBooks {
 
   private file(binding: KubeObject): void {
     const { namespace = '' } = binding.metadata;
-    let bindings = this.bySubject.get(namespace);
-    if (bindings === undefined) this.bySubject.set(namespace, (bindings = new Map()));
+    const bindings = getOrInsert(this.bySubject, namespace, () => new Map());
     for (const subject of (binding.subjects ?? []) as readonly Subject[]) {
       const key =
         subject.kind === 'ServiceAccount'
           ? `User ${serviceAccountUser(subject.namespace || namespace, subject.name)}`
           : `${subject.kind} ${subject.name}`;
-      const filed = bindings.get(key);
-      if (filed === undefined) bindings.set(key, [{ binding, subject }]);
-      else filed.push({ binding, subject });
+      append(bindings, key, { binding, subject });
     }
   }
 }

@@ -1,3 +1,4 @@
+import { getOrInsert } from '../../../../protocol/collections.ts';
 import type { Attributes, AccessVerdict } from '../authorization.ts';
 
 /** The cached decisions for one verb on one resource. */
@@ -29,10 +30,8 @@ export class Decisions {
   }
 
   private place({ verb, resource, group, subresource }: Attributes): Known {
-    let resources = this.byVerb.get(verb);
-    if (resources === undefined) this.byVerb.set(verb, (resources = new Map()));
-    let list = resources.get(resource);
-    if (list === undefined) resources.set(resource, (list = []));
+    const resources = getOrInsert(this.byVerb, verb, () => new Map());
+    const list = getOrInsert(resources, resource, () => []);
     let known = list.find((one) => one.group === group && one.subresource === subresource);
     if (known === undefined) list.push((known = { group, subresource, everywhere: undefined, byNamespace: undefined }));
     return known;

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { formatIPv4, NumberPool, parseIPv4 } from './number-pool.ts';
+import { formatIPv4 } from '../../../apimachinery/cidr.ts';
+import { NumberPool, parseIPv4 } from './number-pool.ts';
 
 describe('NumberPool', () => {
   it('draws from the upper band first, then from the lower, each number once', () => {

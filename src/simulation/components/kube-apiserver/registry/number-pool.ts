@@ -61,7 +61,3 @@ export function parseIPv4(text: string): number | undefined {
   const parts = match.slice(1).map(Number);
   return parts.some((part) => part > 255) ? undefined : parts.reduce((number, part) => number * 256 + part, 0);
 }
-
-export function formatIPv4(number: number): string {
-  return [16_777_216, 65_536, 256, 1].map((unit) => Math.floor(number / unit) % 256).join('.');
-}

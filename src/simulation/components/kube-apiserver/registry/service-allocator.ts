@@ -1,4 +1,5 @@
 import type { ServicePort, ServiceSpec } from 'kubernetes-types/core/v1.d.ts';
+import { formatIPv4 } from '../../../apimachinery/cidr.ts';
 import { type FieldError, goText, internal, invalid as invalidField, path } from '../../../apimachinery/field.ts';
 import { goStrings } from '../../../apimachinery/go-format.ts';
 import type { KubeObject } from '../../../apimachinery/meta.ts';
@@ -8,7 +9,7 @@ import type { Release } from '../../../versions/index.ts';
 import type { CacheListener } from '../cacher/cacher.ts';
 import type { CacheEvent } from '../cacher/event.ts';
 import type { Allocation, Allocator } from './allocation.ts';
-import { formatIPv4, NumberPool, parseIPv4 } from './number-pool.ts';
+import { NumberPool, parseIPv4 } from './number-pool.ts';
 
 interface ServiceRanges {
   /** Decides how an address outside the range is reported. */

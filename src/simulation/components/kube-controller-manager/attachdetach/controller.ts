@@ -1,4 +1,5 @@
 import type { CSIDriver, VolumeAttachment } from 'kubernetes-types/storage/v1.d.ts';
+import { append, getOrInsert } from '../../../../protocol/collections.ts';
 import { compareStrings, deepEqual } from '../../../apimachinery/equality.ts';
 import type { Typed } from '../../../apimachinery/meta.ts';
 import { isAlreadyExists, isNotFound } from '../../../apimachinery/status.ts';
@@ -169,9 +170,7 @@ export class AttachDetachController {
     for (const pod of this.pods.store.byIndex(CLAIM_INDEX, key).values()) {
       const node = pod.spec?.nodeName;
       if (!node || isPodFinished(pod) || !this.nodes.get('', node)) continue;
-      const pods = wanted.get(node);
-      if (pods) pods.push(pod);
-      else wanted.set(node, [pod]);
+      append(wanted, node, pod);
     }
     return wanted;
   }
@@ -276,8 +275,7 @@ export class AttachDetachController {
     const { metadata, spec } = attachment;
     const name = metadata.name!;
     if (metadata.deletionTimestamp) return undefined;
-    const sinceUs = this.unwantedSinceUs.get(name) ?? this.context.nowUs;
-    this.unwantedSinceUs.set(name, sinceUs);
+    const sinceUs = getOrInsert(this.unwantedSinceUs, name, () => this.context.nowUs);
     const manner = this.mannerOfDetach(attachment, sinceUs);
     if (manner === undefined) return undefined;
     this.detaching.add(name);

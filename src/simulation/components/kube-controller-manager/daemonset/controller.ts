@@ -1,3 +1,4 @@
+import { groupBy } from '../../../../protocol/collections.ts';
 import { deepEqual } from '../../../apimachinery/equality.ts';
 import { type KubeObject, objectKey } from '../../../apimachinery/meta.ts';
 import { isNotFound } from '../../../apimachinery/status.ts';
@@ -158,7 +159,7 @@ export class DaemonSetController {
     const objects = this.context.client.resource(resources.pods);
     const claimed = yield* claim({ owner: set, selector: set.spec!.selector, owners, objects }, owned, orphans);
     if (claimed.error !== undefined) return claimed.error;
-    return group([...owned.filter((pod) => !claimed.released.includes(pod)), ...claimed.adopted]);
+    return groupBy([...owned.filter((pod) => !claimed.released.includes(pod)), ...claimed.adopted], targetNode);
   }
 
   /** Source: daemon_controller.go, syncNodes. */
@@ -231,7 +232,7 @@ export class DaemonSetController {
   }
 
   private *writeStatus(set: DaemonSetObject, hash: string): Process<string | undefined> {
-    const pods = group(this.pods.of(set.metadata.uid!).values());
+    const pods = groupBy(this.pods.of(set.metadata.uid!).values(), targetNode);
     const status = statusOf(set, this.nodes.store.values(), pods, hash, set.status?.collisionCount, this.context.nowUs);
     if (!deepEqual(set.status, status)) {
       const reply = yield* this.door.updateStatus({ ...set, status });
@@ -242,15 +243,4 @@ export class DaemonSetController {
       this.queue.addAfter(objectKey(set), minReadySeconds * 1_000_000);
     return undefined;
   }
-}
-
-function group(pods: Iterable<PodObject>): Map<string, PodObject[]> {
-  const byNode = new Map<string, PodObject[]>();
-  for (const pod of pods) {
-    const node = targetNode(pod);
-    const list = byNode.get(node);
-    if (list) list.push(pod);
-    else byNode.set(node, [pod]);
-  }
-  return byNode;
 }

@@ -1,5 +1,6 @@
 import type { Service, ServicePort } from 'kubernetes-types/core/v1.d.ts';
 import type { Endpoint, EndpointPort, EndpointSlice } from 'kubernetes-types/discovery/v1.d.ts';
+import { getOrInsert } from '../../../../protocol/collections.ts';
 import type { Typed } from '../../../apimachinery/meta.ts';
 import { nodeHints } from '../../../kinds/discovery/hints.ts';
 import type { NodeObject } from '../node-conditions.ts';
@@ -81,9 +82,7 @@ const sharedPorts = new WeakMap<object, PortSet>();
 export function portsFor(service: ServiceObject, pod: PodObject): PortSet {
   const ports = service.spec?.ports ?? [];
   if (ports.some((port) => typeof port.targetPort === 'string')) return portSet(ports, pod);
-  let shared = sharedPorts.get(service);
-  if (!shared) sharedPorts.set(service, (shared = portSet(ports, pod)));
-  return shared;
+  return getOrInsert(sharedPorts, service, () => portSet(ports, pod));
 }
 
 /** Source: endpointslice/utils.go, getEndpointPorts. */

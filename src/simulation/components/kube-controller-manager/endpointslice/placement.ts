@@ -1,4 +1,5 @@
 import type { Endpoint } from 'kubernetes-types/discovery/v1.d.ts';
+import { append, getOrInsert } from '../../../../protocol/collections.ts';
 import { sameEndpoint } from './endpoint.ts';
 
 /** The parts of an existing slice that placement needs. */
@@ -40,7 +41,7 @@ export function place(
     const slice = slices.get(placed.get(want.uid) ?? '');
     const stays = slice !== undefined && want.endpoint !== undefined && slice.portKey === want.portKey;
     if (slice) change(changed, slice, want.uid, stays ? want.endpoint : undefined);
-    if (want.endpoint && !stays) listOf(newcomers, want.portKey).push(want.endpoint);
+    if (want.endpoint && !stays) append(newcomers, want.portKey, want.endpoint);
   }
   const created: Placement['created'] = [];
   for (const [key, endpoints] of newcomers) fill(slices, changed, created, key, endpoints, max);
@@ -56,8 +57,7 @@ function change(
   const current = changed.get(slice.name) ?? slice.endpoints;
   const index = current.findIndex((one) => one.targetRef?.uid === uid);
   if (index < 0 || (endpoint && sameEndpoint(current[index], endpoint))) return;
-  let copy = changed.get(slice.name);
-  if (!copy) changed.set(slice.name, (copy = [...slice.endpoints]));
+  const copy = getOrInsert(changed, slice.name, () => [...slice.endpoints]);
   if (endpoint) copy[index] = endpoint;
   else copy.splice(index, 1);
 }
@@ -100,10 +100,4 @@ function fullestWithRoom(
     if (!best || slice.endpoints.length > best.endpoints.length) best = slice;
   }
   return best;
-}
-
-function listOf(map: Map<string, Endpoint[]>, key: string): Endpoint[] {
-  let list = map.get(key);
-  if (!list) map.set(key, (list = []));
-  return list;
 }

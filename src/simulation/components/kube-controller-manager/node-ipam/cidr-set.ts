@@ -1,4 +1,4 @@
-import { isInCidr } from '../../../apimachinery/cidr.ts';
+import { formatIPv4, ipv4Number, isInCidr } from '../../../apimachinery/cidr.ts';
 import { invariant, type Naming } from '../../../engine/index.ts';
 import { SERVICE_SUBNET } from '../../../apimachinery/well-known.ts';
 
@@ -7,7 +7,7 @@ import { SERVICE_SUBNET } from '../../../apimachinery/well-known.ts';
  * 172.18.0.4), so that it's the same whenever the node joins. Returns undefined if CIDRs are assigned sequentially.
  */
 export function networkStart({ way }: Naming, hostAddress: string | undefined): number | undefined {
-  return way === 'drawn' || hostAddress === undefined ? undefined : toNumber(hostAddress) % 0x1_0000;
+  return way === 'drawn' || hostAddress === undefined ? undefined : ipv4Number(hostAddress) % 0x1_0000;
 }
 
 /**
@@ -24,7 +24,7 @@ export class CidrSet {
   constructor(clusterCidr: string, maskSize: number) {
     const [address, size] = clusterCidr.split('/');
     invariant(Number(size) <= maskSize && maskSize <= 32, 'a node network is a part of the cluster network');
-    this.base = toNumber(address);
+    this.base = ipv4Number(address);
     this.maskSize = maskSize;
     this.count = powerOfTwo(maskSize - Number(size));
   }
@@ -60,17 +60,14 @@ export class CidrSet {
   }
 
   private text(index: number): string {
-    const address = this.base + index * this.size;
-    return `${[24, 16, 8, 0].map((shift) => Math.floor(address / powerOfTwo(shift)) % 256).join('.')}/${this.maskSize}`;
+    return `${formatIPv4(this.base + index * this.size)}/${this.maskSize}`;
   }
 
   private index(cidr: string): number | undefined {
-    const index = (toNumber(cidr.split('/')[0]) - this.base) / this.size;
+    const index = (ipv4Number(cidr.split('/')[0]) - this.base) / this.size;
     return Number.isInteger(index) && index >= 0 && index < this.count ? index : undefined;
   }
 }
-
-const toNumber = (address: string): number => address.split('.').reduce((sum, part) => sum * 256 + Number(part), 0);
 
 /** A JavaScript shift wraps beyond 31 bits. */
 const powerOfTwo = (exponent: number): number => (exponent > 30 ? 0x4000_0000 * (1 << (exponent - 30)) : 1 << exponent);

@@ -1,4 +1,5 @@
 import type { HorizontalPodAutoscaler, MetricStatus } from 'kubernetes-types/autoscaling/v2.d.ts';
+import { getOrInsert } from '../../../../protocol/collections.ts';
 import { compareStrings, deepEqual } from '../../../apimachinery/equality.ts';
 import { parseApiVersion } from '../../../apimachinery/group.ts';
 import { isSelectorError, parseSelector } from '../../../apimachinery/label-selector-parser.ts';
@@ -313,13 +314,11 @@ export class HorizontalController {
   }
 
   private memoryOf(key: string, current: number): Memory {
-    let memory = this.memories.get(key);
-    if (!memory)
-      this.memories.set(
-        key,
-        (memory = { recommendations: [{ value: current, atUs: this.context.nowUs }], ups: [], downs: [] }),
-      );
-    return memory;
+    return getOrInsert(this.memories, key, () => ({
+      recommendations: [{ value: current, atUs: this.context.nowUs }],
+      ups: [],
+      downs: [],
+    }));
   }
 
   private *rescale(

@@ -1,4 +1,5 @@
 import type { ReplicaSet } from 'kubernetes-types/apps/v1.d.ts';
+import { getOrInsert } from '../../../../protocol/collections.ts';
 import type { LabelSelector, Typed } from '../../../apimachinery/meta.ts';
 import { type Resource, resources } from '../../../client-go/index.ts';
 
@@ -42,7 +43,5 @@ const selectors = new WeakMap<object, LabelSelector>();
 /** Returns the same selector for the same map, so that its compiled form stays cached. */
 function selectorOfMap(labels: Readonly<Record<string, string>> | undefined): LabelSelector {
   const map = labels ?? {};
-  let selector = selectors.get(map);
-  if (!selector) selectors.set(map, (selector = { matchLabels: map as Record<string, string> }));
-  return selector;
+  return getOrInsert(selectors, map, () => ({ matchLabels: map as Record<string, string> }));
 }

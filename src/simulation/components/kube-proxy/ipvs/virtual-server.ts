@@ -1,3 +1,4 @@
+import { ipv4Number } from '../../../apimachinery/cidr.ts';
 import type { Flow, PacketVerdict } from '../../../linux/index.ts';
 import type { Address } from '../service-ports.ts';
 import { Connections } from './connections.ts';
@@ -45,7 +46,7 @@ export class VirtualServer {
         gone.push({ ip, port: Number(port), name, weight: 0, inactive: inactive(name) });
       else this.connections.delete(name);
     }
-    return [...current, ...gone].sort((a, b) => numberOf(a.ip) - numberOf(b.ip) || a.port - b.port);
+    return [...current, ...gone].sort((a, b) => ipv4Number(a.ip) - ipv4Number(b.ip) || a.port - b.port);
   }
 
   /** Picks a real server. If none accepts connections, the kernel replies that the port is unreachable. */
@@ -70,6 +71,3 @@ export class VirtualServer {
     return { ip: server.ip, port: server.port };
   }
 }
-
-/** Converts an IP address to a number for sorting. */
-export const numberOf = (ip: string): number => ip.split('.').reduce((sum, part) => sum * 256 + Number(part), 0);

@@ -1,8 +1,10 @@
+import { getOrInsert } from '../../../../protocol/collections.ts';
+import { ipv4Number } from '../../../apimachinery/cidr.ts';
 import type { Flow, PacketVerdict } from '../../../linux/index.ts';
 import type { Services } from '../backend.ts';
 import type { Address, ServicePort } from '../service-ports.ts';
 import type { SchedulerName } from './schedulers.ts';
-import { numberOf, type RealServer, VirtualServer } from './virtual-server.ts';
+import { type RealServer, VirtualServer } from './virtual-server.ts';
 
 /** A virtual server as `ipvsadm` shows it. */
 export interface ListedServer extends Address {
@@ -61,16 +63,14 @@ export class VirtualServers {
     return all.sort(
       (a, b) =>
         Number(a.protocol !== 'tcp') - Number(b.protocol !== 'tcp') ||
-        numberOf(a.ip) - numberOf(b.ip) ||
+        ipv4Number(a.ip) - ipv4Number(b.ip) ||
         a.port - b.port,
     );
   }
 
   private stateOf({ protocol }: ServicePort, { ip, port }: Address): VirtualServer {
     const key = `${protocol} ${ip}:${port}`;
-    let state = this.states.get(key);
-    if (!state) this.states.set(key, (state = new VirtualServer(protocol, this.scheduler)));
-    return state;
+    return getOrInsert(this.states, key, () => new VirtualServer(protocol, this.scheduler));
   }
 }
 

@@ -1,3 +1,4 @@
+import { append } from '../../../../protocol/collections.ts';
 import type { NodeInfo } from '../framework/node-info.ts';
 
 const ZONE = 'topology.kubernetes.io/zone';
@@ -21,9 +22,7 @@ export class NodeTree {
 
   add(node: NodeInfo): void {
     const key = zoneKey(node.labels);
-    const zone = this.zones.get(key);
-    if (zone === undefined) this.zones.set(key, [node]);
-    else zone.push(node);
+    append(this.zones, key, node);
   }
 
   /** `labels` are those under which it was added. */

@@ -1,4 +1,5 @@
 import type { PodAffinityTerm, WeightedPodAffinityTerm } from 'kubernetes-types/core/v1.d.ts';
+import { getOrInsert } from '../../../../protocol/collections.ts';
 import { compareStrings } from '../../../apimachinery/equality.ts';
 import { type Labels, nothing, type Selector, selectorFromLabelSelector } from '../../../apimachinery/labels.ts';
 
@@ -43,9 +44,7 @@ function affinityTerm(podNamespace: string, term: PodAffinityTerm, weight = 0): 
 /** Returns a unique string for a selector, distinguishing "matches nothing" from "matches everything". */
 export function selectorText(selector: Selector): string {
   if (selector === nothing) return '!';
-  let text = selectorTexts.get(selector);
-  if (text === undefined) selectorTexts.set(selector, (text = selector.toString()));
-  return text;
+  return getOrInsert(selectorTexts, selector, () => selector.toString());
 }
 
 // Selectors are created once per API object and live as long as it does, so their text is cached weakly.

@@ -1,3 +1,4 @@
+import { getOrInsert } from '../../../../protocol/collections.ts';
 import type { Draw } from '../../../engine/index.ts';
 import { compareStrings } from '../../../apimachinery/equality.ts';
 import { type Release, releaseOf } from '../../../versions/index.ts';
@@ -208,11 +209,9 @@ export class Framework implements Handle {
 
   /** Returns the Filter plugins that aren't skipped in this cycle. */
   filtersFor(state: CycleState): readonly FilterPlugin[] {
-    const known = this.activeFilters.get(state.skippedFilters);
-    if (known !== undefined) return known;
-    const active = this.filters.filter((_, index) => (state.skippedFilters & (1 << index)) === 0);
-    this.activeFilters.set(state.skippedFilters, active);
-    return active;
+    return getOrInsert(this.activeFilters, state.skippedFilters, () =>
+      this.filters.filter((_, index) => (state.skippedFilters & (1 << index)) === 0),
+    );
   }
 
   runFilters(state: CycleState, pod: PodInfo, node: NodeInfo): Status | null {
@@ -282,11 +281,9 @@ export class Framework implements Handle {
   }
 
   private scoresFor(skipped: number): readonly WeightedScore[] {
-    const known = this.activeScores.get(skipped);
-    if (known !== undefined) return known;
-    const active = this.scores.filter((_, index) => (skipped & (1 << index)) === 0);
-    this.activeScores.set(skipped, active);
-    return active;
+    return getOrInsert(this.activeScores, skipped, () =>
+      this.scores.filter((_, index) => (skipped & (1 << index)) === 0),
+    );
   }
 
   /** Runs the Reserve plugins. On failure, it unreserves and returns the status. */

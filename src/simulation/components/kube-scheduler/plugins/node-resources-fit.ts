@@ -1,4 +1,5 @@
 import type { Node } from 'kubernetes-types/core/v1.d.ts';
+import { getOrInsert } from '../../../../protocol/collections.ts';
 import { value } from '../../../apimachinery/quantity.ts';
 import { resourcesOf } from '../../../kinds/core/pod/requests.ts';
 import { Action } from '../framework/cluster-event.ts';
@@ -24,9 +25,7 @@ export function nodeResourcesFit(handle: Handle, args: PluginArgs): AnyPlugin {
   function verdict(reasons: readonly string[], isHopeless: boolean): Status {
     const name = reasons.length === 1 ? reasons[0] : reasons.join('\n');
     const known = isHopeless ? hopeless : verdicts;
-    let status = known.get(name);
-    if (status === undefined) known.set(name, (status = (isHopeless ? unresolvable : unschedulable)(NAME, ...reasons)));
-    return status;
+    return getOrInsert(known, name, () => (isHopeless ? unresolvable : unschedulable)(NAME, ...reasons));
   }
 
   return {

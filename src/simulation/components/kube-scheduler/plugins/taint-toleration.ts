@@ -1,4 +1,5 @@
 import type { Node, Pod, Taint, Toleration } from 'kubernetes-types/core/v1.d.ts';
+import { getOrInsert } from '../../../../protocol/collections.ts';
 import { findUntoleratedTaint, tolerationsTolerateTaint } from '../../../kinds/core/node/taints.ts';
 import { Action } from '../framework/cluster-event.ts';
 import type { AnyPlugin, Handle } from '../framework/interface.ts';
@@ -29,12 +30,10 @@ export function taintToleration(handle: Handle): AnyPlugin {
    */
   function verdict(taint: Taint): Status {
     const value = taint.value ?? '';
-    let byValue = verdicts.get(taint.key);
-    if (byValue === undefined) verdicts.set(taint.key, (byValue = new Map<string, Status>()));
-    let status = byValue.get(value);
-    if (status === undefined)
-      byValue.set(value, (status = unresolvable(NAME, `node(s) had untolerated taint {${taint.key}: ${value}}`)));
-    return status;
+    const byValue = getOrInsert(verdicts, taint.key, () => new Map());
+    return getOrInsert(byValue, value, () =>
+      unresolvable(NAME, `node(s) had untolerated taint {${taint.key}: ${value}}`),
+    );
   }
 
   return {

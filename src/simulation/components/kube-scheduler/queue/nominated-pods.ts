@@ -1,3 +1,4 @@
+import { append } from '../../../../protocol/collections.ts';
 import type { Nominator } from '../framework/interface.ts';
 import type { PodInfo } from '../framework/pod-info.ts';
 
@@ -26,9 +27,7 @@ export class NominatedPods implements Nominator {
   add(pod: PodInfo, node: string): void {
     this.delete(pod.uid);
     this.nodes.set(pod.uid, node);
-    const there = this.byNode.get(node);
-    if (there === undefined) this.byNode.set(node, [pod]);
-    else there.push(pod);
+    append(this.byNode, node, pod);
   }
 
   delete(uid: string): void {

@@ -26,8 +26,6 @@ export function printedKind(mapping: Mapping): string {
 
 export const groupResourceOf = (mapping: Mapping): string =>
   mapping.group === '' ? mapping.resource : `${mapping.resource}.${mapping.group}`;
-export const apiVersionOfMapping = (mapping: Mapping): string =>
-  mapping.group === '' ? mapping.version : `${mapping.group}/${mapping.version}`;
 
 /** Resolves a resource name from the command line, or fails with kubectl's error if the server has none. */
 export function* mappingOf(session: Session, name: string): Process<Mapping> {

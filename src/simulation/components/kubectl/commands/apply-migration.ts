@@ -1,3 +1,4 @@
+import { apiVersionOf } from '../../../apimachinery/group.ts';
 import { FieldSet } from '../../../apimachinery/managed-fields/field-set.ts';
 import { decodeFieldsV1, encodeFieldsV1 } from '../../../apimachinery/managed-fields/fields-v1.ts';
 import { fieldElement } from '../../../apimachinery/managed-fields/path-element.ts';
@@ -6,7 +7,6 @@ import type { KubeObject, ManagedFieldsEntry } from '../../../apimachinery/meta.
 import { isConflict, isStatusFailure, type Status } from '../../../apimachinery/status.ts';
 import type { Process } from '../../../engine/index.ts';
 import type { Flags } from '../arguments/parse.ts';
-import { apiVersionOfMapping } from '../arguments/mapping.ts';
 import { changeQuery } from '../change.ts';
 import { LAST_APPLIED } from '../last-applied.ts';
 import type { ManifestObject } from '../manifest/read.ts';
@@ -60,7 +60,7 @@ function* keepAnnotation(
   const owned = ownersOf(applied.metadata.managedFields ?? [], 'Apply').length > 0;
   if (changeQuery(flags, 'kubectl').fieldManager !== 'kubectl' || text === undefined || owned) return applied;
   const metadata = { annotations: { [LAST_APPLIED]: text }, name, ...(mapping.namespaced ? { namespace } : {}) };
-  const body = { apiVersion: apiVersionOfMapping(mapping), kind: mapping.kind, metadata };
+  const body = { apiVersion: apiVersionOf(mapping), kind: mapping.kind, metadata };
   const query = { ...changeQuery(flags, 'kubectl'), fieldManager: KEEPER };
   return yield* session.send({
     ...placeOf(mapping, namespace),

@@ -1,3 +1,4 @@
+import { apiVersionOf } from '../../../apimachinery/group.ts';
 import type { KubeObject } from '../../../apimachinery/meta.ts';
 import { createThreeWayJsonMergePatch, createThreeWayMergePatch } from '../../../apimachinery/patch/three-way.ts';
 import type { ApiQuery } from '../../../apimachinery/request.ts';
@@ -15,7 +16,7 @@ import {
   texts,
   validateFlag,
 } from '../arguments/flags.ts';
-import { apiVersionOfMapping, groupResourceOf, type Mapping } from '../arguments/mapping.ts';
+import { groupResourceOf, type Mapping } from '../arguments/mapping.ts';
 import type { Flags } from '../arguments/parse.ts';
 import { changeQuery, dryRunOf, noteProblems, printChange } from '../change.ts';
 import type { Command } from '../command.ts';
@@ -234,6 +235,6 @@ function* recreate(
 
 /** How cli-runtime prints an Info. */
 function infoText({ mapping, name, namespace }: ManifestObject): string {
-  const version = apiVersionOfMapping(mapping).includes('/') ? apiVersionOfMapping(mapping) : `/${mapping.version}`;
+  const version = apiVersionOf(mapping).includes('/') ? apiVersionOf(mapping) : `/${mapping.version}`;
   return `Resource: "${version}, Resource=${mapping.resource}", GroupVersionKind: "${version}, Kind=${mapping.kind}"\nName: "${name}", Namespace: "${namespace}"`;
 }

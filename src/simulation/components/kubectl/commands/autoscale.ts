@@ -1,8 +1,9 @@
+import { apiVersionOf } from '../../../apimachinery/group.ts';
 import type { KubeObject } from '../../../apimachinery/meta.ts';
 import { canonicalQuantity, parseQuantity } from '../../../apimachinery/quantity.ts';
 import type { Process } from '../../../engine/index.ts';
 import { bool, changeFlags, fileFlags, int, text, required } from '../arguments/flags.ts';
-import { apiVersionOfMapping, builtIn } from '../arguments/mapping.ts';
+import { builtIn } from '../arguments/mapping.ts';
 import { readInfos, targetsOf } from '../arguments/targets.ts';
 import type { Command } from '../command.ts';
 import { recordFlag } from '../record.ts';
@@ -46,7 +47,7 @@ export const autoscale: Command = {
         fail(
           `cannot autoscale a ${mapping.kind}: could not find scale subresource for ${mapping.group}/${mapping.version}, Resource=${mapping.resource} in discovery information`,
         );
-      const scaleTargetRef = { apiVersion: apiVersionOfMapping(mapping), kind: mapping.kind, name };
+      const scaleTargetRef = { apiVersion: apiVersionOf(mapping), kind: mapping.kind, name };
       const spec = { maxReplicas: max, scaleTargetRef, ...(min > 0 ? { minReplicas: min } : {}) };
       if (session.release.has('AutoscaleV2')) yield* createV2(session, flags, spec, metrics);
       else yield* createV1(session, flags, spec);

@@ -1,8 +1,8 @@
+import { apiVersionOf } from '../../../apimachinery/group.ts';
 import { isStatusFailure } from '../../../apimachinery/status.ts';
 import type { KubeObject } from '../../../apimachinery/meta.ts';
 import type { Process } from '../../../engine/index.ts';
 import { bool, fileFlags, int, selectorFlag } from '../arguments/flags.ts';
-import { apiVersionOfMapping } from '../arguments/mapping.ts';
 import { type Info, readInfos, type Target, targetsOf, type Targets } from '../arguments/targets.ts';
 import type { Command, Invocation } from '../command.ts';
 import { fail, type Failure, failWithAll } from '../errors.ts';
@@ -45,7 +45,7 @@ export const describe: Command = {
 
 function* describeOne(session: Session, info: Info, flags: Invocation['flags']): Process<string> {
   const lines = new Lines();
-  const typed = { ...info.object, apiVersion: apiVersionOfMapping(info.mapping), kind: info.mapping.kind };
+  const typed = { ...info.object, apiVersion: apiVersionOf(info.mapping), kind: info.mapping.kind };
   yield* describerOf(info.mapping)(session, typed, lines, {
     mapping: info.mapping,
     showEvents: flags.bool('show-events'),

@@ -1,6 +1,7 @@
+import { apiVersionOf } from '../../../apimachinery/group.ts';
 import type { Process } from '../../../engine/index.ts';
 import { bool, text } from '../arguments/flags.ts';
-import { apiVersionOfMapping, type Mapping, mappingOf } from '../arguments/mapping.ts';
+import { type Mapping, mappingOf } from '../arguments/mapping.ts';
 import type { Command } from '../command.ts';
 import { fail, KubectlError } from '../errors.ts';
 import { type OpenApiDocument, schemaOfKind } from '../explain/document.ts';
@@ -23,7 +24,7 @@ export const explain: Command = {
     if (type === '' || below.includes('')) fail('invalid jsonpath syntax, first node must be field node');
     const mapping = yield* explained(session, type);
     const path = behindGroup(mapping, below);
-    const version = flags.text('api-version') || apiVersionOfMapping(mapping);
+    const version = flags.text('api-version') || apiVersionOf(mapping);
     const document =
       (yield* documentOf(session, version)) ??
       fail(`couldn't find resource for "${version.includes('/') ? '' : '/'}${version}, Resource=${mapping.resource}"`);

@@ -1,3 +1,4 @@
+import { apiVersionOf } from '../../../apimachinery/group.ts';
 import type { KubeObject } from '../../../apimachinery/meta.ts';
 import { applyJsonPatch } from '../../../apimachinery/patch/json-patch.ts';
 import { applyMergePatch } from '../../../apimachinery/patch/merge-patch.ts';
@@ -8,7 +9,7 @@ import { badRequest, isStatusFailure } from '../../../apimachinery/status.ts';
 import { deepEqual } from '../../../apimachinery/equality.ts';
 import { tryYaml } from '../../../../yaml/index.ts';
 import { bool, changeFlags, fileFlags, text } from '../arguments/flags.ts';
-import { apiVersionOfMapping, type Mapping, printedKind } from '../arguments/mapping.ts';
+import { type Mapping, printedKind } from '../arguments/mapping.ts';
 import type { Flags } from '../arguments/parse.ts';
 import { localInfos } from '../arguments/local-infos.ts';
 import { readInfos, targetsOf } from '../arguments/targets.ts';
@@ -62,7 +63,7 @@ export const patch: Command = {
     if (infos.length + all.length === 0) fail('no objects passed to patch');
     for (const info of infos) {
       if (contentType === 'application/strategic-merge-patch+json' && !isBuiltIn(info.mapping))
-        fail(unsupported(apiVersionOfMapping(info.mapping), info.mapping.kind));
+        fail(unsupported(apiVersionOf(info.mapping), info.mapping.kind));
       const query = { ...changeQuery(flags, 'kubectl-patch'), fieldValidation: undefined };
       if (flags.bool('local') || dryRunOf(flags) === 'client') {
         printPatched(

@@ -1,3 +1,4 @@
+import { groupBy } from '../../../../protocol/collections.ts';
 import { type ContainerStats } from '../../../contracts/cri.ts';
 import { LOG_DIRECTORY, type LogFile } from '../../../contracts/kubelet.ts';
 import { podRequests } from '../../../kinds/core/pod/requests.ts';
@@ -24,12 +25,7 @@ export interface PodUsage {
 
 /** The usage of all pods that should run. Source: kubernetes v1.32 pkg/kubelet/stats/cri_stats_provider.go, in behavior. */
 export function usageOf(host: EvictionHost, stats: readonly ContainerStats[]): PodUsage[] {
-  const byPod = new Map<string, ContainerStats[]>();
-  for (const stat of stats) {
-    const known = byPod.get(stat.podUid);
-    if (known) known.push(stat);
-    else byPod.set(stat.podUid, [stat]);
-  }
+  const byPod = groupBy(stats, (stat) => stat.podUid);
   const logs = host.context.self.machine.disk.get(LOG_DIRECTORY) as ReadonlyMap<string, LogFile> | undefined;
   const usages: PodUsage[] = [];
   for (const worker of host.workers.workers.values()) {

@@ -1,4 +1,5 @@
 import type { Service } from 'kubernetes-types/core/v1.d.ts';
+import { getOrInsert } from '../../../../protocol/collections.ts';
 import type { Typed } from '../../../apimachinery/meta.ts';
 import { byNamespace, NAMESPACE_INDEX, type SharedInformer } from '../../../client-go/index.ts';
 import type { PodObject } from '../context.ts';
@@ -37,9 +38,7 @@ export class ServiceVariables {
 
   of({ metadata, spec }: PodObject): ServiceEnvironment {
     const namespace = spec!.enableServiceLinks === false ? '' : metadata.namespace!;
-    let environment = this.made.get(namespace);
-    if (!environment) this.made.set(namespace, (environment = this.make(namespace)));
-    return environment;
+    return getOrInsert(this.made, namespace, () => this.make(namespace));
   }
 
   private make(namespace: string): ServiceEnvironment {

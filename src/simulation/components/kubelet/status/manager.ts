@@ -1,4 +1,5 @@
 import type { ContainerStatus, PodCondition, PodStatus } from 'kubernetes-types/core/v1.d.ts';
+import { getOrInsert } from '../../../../protocol/collections.ts';
 import { deepEqual, deepFreeze } from '../../../apimachinery/equality.ts';
 import { isNotFound } from '../../../apimachinery/status.ts';
 import { formatTime, timeToUs } from '../../../apimachinery/time.ts';
@@ -172,10 +173,9 @@ export class StatusManager {
 
   private update(pod: PodObject, status: PodStatus, finished: boolean): void {
     const uid = pod.metadata.uid!;
-    let entry = this.entries.get(uid);
-    if (!entry) {
+    const entry = getOrInsert(this.entries, uid, () => {
       const { namespace, name } = pod.metadata;
-      entry = {
+      return {
         namespace: namespace!,
         name: name!,
         status: pod.status ?? {},
@@ -185,8 +185,7 @@ export class StatusManager {
         queued: false,
         isStatic: isStaticPod(pod),
       };
-      this.entries.set(uid, entry);
-    }
+    });
     const changed = !deepEqual(entry.status, status);
     if (!changed && entry.finished === finished) return;
     if (changed) entry.status = this.context.self.engine.freeze ? deepFreeze(status) : status;

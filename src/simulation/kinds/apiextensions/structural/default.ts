@@ -1,13 +1,8 @@
+import { memoized } from '../../../../protocol/collections.ts';
 import { additionalSchema, isMap, type Json, type JsonSchema, propertyOf, sortedEntries } from './schema.ts';
 
-const withDefaults = new WeakMap<JsonSchema, boolean>();
-
 /** Whether the schema has a default at any depth. */
-export function hasDefaults(schema: JsonSchema): boolean {
-  let known = withDefaults.get(schema);
-  if (known === undefined) withDefaults.set(schema, (known = findDefault(schema)));
-  return known;
-}
+export const hasDefaults: (schema: JsonSchema) => boolean = memoized(findDefault);
 
 function findDefault(schema: JsonSchema): boolean {
   const parts = [...Object.values(schema.properties ?? {}), schema.items, additionalSchema(schema)];

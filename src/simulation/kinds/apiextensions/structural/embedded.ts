@@ -1,23 +1,18 @@
+import { memoized } from '../../../../protocol/collections.ts';
 import { type FieldError, path, required } from '../../../apimachinery/field.ts';
 import type { ObjectMeta } from '../../../apimachinery/meta.ts';
 import { nameIsDNSSubdomain, validateObjectMeta } from '../../../apimachinery/object-meta.ts';
 import { isMap, type JsonSchema, sortedEntries, valueSchema } from './schema.ts';
 
-const relevant = new WeakMap<JsonSchema, boolean>();
-
-function hasEmbedded(schema: JsonSchema): boolean {
-  let known = relevant.get(schema);
-  if (known === undefined) {
-    const { additionalProperties: additional } = schema;
-    const parts = [
-      ...Object.values(schema.properties ?? {}),
-      ...(schema.items ? [schema.items] : []),
-      ...(typeof additional === 'object' ? [additional] : []),
-    ];
-    relevant.set(schema, (known = schema['x-kubernetes-embedded-resource'] === true || parts.some(hasEmbedded)));
-  }
-  return known;
-}
+const hasEmbedded = memoized((schema: JsonSchema): boolean => {
+  const { additionalProperties: additional } = schema;
+  const parts = [
+    ...Object.values(schema.properties ?? {}),
+    ...(schema.items ? [schema.items] : []),
+    ...(typeof additional === 'object' ? [additional] : []),
+  ];
+  return schema['x-kubernetes-embedded-resource'] === true || parts.some(hasEmbedded);
+});
 
 /**
  * Reports missing fields in embedded resources (x-kubernetes-embedded-resource). Source: kubernetes v1.32

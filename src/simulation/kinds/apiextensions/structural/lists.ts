@@ -1,25 +1,20 @@
+import { memoized } from '../../../../protocol/collections.ts';
 import { canonicalJson } from '../../../apimachinery/equality.ts';
 import { duplicate, type FieldError } from '../../../apimachinery/field.ts';
 import { goInterface } from './go-interface.ts';
 import { isMap, type Json, type JsonSchema, sortedEntries, valueSchema } from './schema.ts';
 
-const relevant = new WeakMap<JsonSchema, boolean>();
-
 /** Whether the schema contains a list whose items must be unique. */
-function hasUniqueLists(schema: JsonSchema): boolean {
-  let known = relevant.get(schema);
-  if (known === undefined) {
-    const { additionalProperties: additional } = schema;
-    const parts = [
-      ...Object.values(schema.properties ?? {}),
-      ...(schema.items ? [schema.items] : []),
-      ...(typeof additional === 'object' ? [additional] : []),
-    ];
-    const own = schema['x-kubernetes-list-type'];
-    relevant.set(schema, (known = own === 'set' || own === 'map' || parts.some(hasUniqueLists)));
-  }
-  return known;
-}
+const hasUniqueLists = memoized((schema: JsonSchema): boolean => {
+  const { additionalProperties: additional } = schema;
+  const parts = [
+    ...Object.values(schema.properties ?? {}),
+    ...(schema.items ? [schema.items] : []),
+    ...(typeof additional === 'object' ? [additional] : []),
+  ];
+  const own = schema['x-kubernetes-list-type'];
+  return own === 'set' || own === 'map' || parts.some(hasUniqueLists);
+});
 
 /**
  * Reports duplicate items in lists of type `set` or `map`. Source: kubernetes v1.32

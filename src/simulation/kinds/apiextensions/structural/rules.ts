@@ -1,3 +1,4 @@
+import { getOrInsert, memoized } from '../../../../protocol/collections.ts';
 import { deepEqual } from '../../../apimachinery/equality.ts';
 import { duplicate, type FieldError, forbidden, invalid, required } from '../../../apimachinery/field.ts';
 import type { CelEnvironment } from '../../cel/environment.ts';
@@ -7,22 +8,13 @@ import { type Shape, shapeOf } from '../../cel/shape.ts';
 import { correlatedItem } from './correlate.ts';
 import { additionalSchema, isMap, type JsonSchema, propertyOf, sortedEntries, type ValidationRule } from './schema.ts';
 
-const relevant = new WeakMap<JsonSchema, boolean>();
-
 /** Whether the schema has a validation rule at any depth. */
-function hasRules(schema: JsonSchema): boolean {
-  let known = relevant.get(schema);
-  if (known === undefined) {
-    const parts = [...Object.values(schema.properties ?? {}), schema.items, additionalSchema(schema)];
-    relevant.set(
-      schema,
-      (known =
-        (schema['x-kubernetes-validations']?.length ?? 0) > 0 ||
-        parts.some((part) => part !== undefined && hasRules(part))),
-    );
-  }
-  return known;
-}
+const hasRules = memoized((schema: JsonSchema): boolean => {
+  const parts = [...Object.values(schema.properties ?? {}), schema.items, additionalSchema(schema)];
+  return (
+    (schema['x-kubernetes-validations']?.length ?? 0) > 0 || parts.some((part) => part !== undefined && hasRules(part))
+  );
+});
 
 /** A compiled validation rule. */
 interface CompiledRule {
@@ -141,8 +133,7 @@ export class RuleValidator {
     { schema, at, isResource, unchanged }: RulePlace,
     errors: FieldError[],
   ): void {
-    let rules = this.compiled.get(schema);
-    if (rules === undefined) this.compiled.set(schema, (rules = compileRules(schema, isResource)));
+    const rules = getOrInsert(this.compiled, schema, () => compileRules(schema, isResource));
     for (const compiled of rules) {
       const optional = isOptional(compiled.rule);
       if (compiled.usesOldSelf ? old === undefined && !optional : unchanged) continue;

@@ -1,6 +1,6 @@
 import type { Container, PodSpec } from 'kubernetes-types/core/v1.d.ts';
+import { memoized } from '../../../../protocol/collections.ts';
 import { addQuantities, compareQuantities } from '../../../apimachinery/quantity.ts';
-import { memoise } from '../../fill.ts';
 import { podLevelResources } from './pod-level-resources.ts';
 
 /** Resource quantities by name, in the format in which they were requested. */
@@ -13,13 +13,13 @@ type Mutable = Record<string, string>;
  * sidecars before it if that is more. A pod-level request replaces that, and the RuntimeClass overhead is added.
  * Memoized per spec object. Source: kubernetes v1.34 component-helpers resource/helpers.go, PodRequests.
  */
-export const podRequestList = memoise((spec: PodSpec): ResourceList => total(spec, 'requests'));
+export const podRequestList = memoized((spec: PodSpec): ResourceList => total(spec, 'requests'));
 
 /**
  * Like podRequestList, for limits. Overhead is added only to resources that have a limit. Source: the same file,
  * PodLimits.
  */
-export const podLimitList = memoise((spec: PodSpec): ResourceList => total(spec, 'limits'));
+export const podLimitList = memoized((spec: PodSpec): ResourceList => total(spec, 'limits'));
 
 function total(spec: PodSpec, field: 'requests' | 'limits'): ResourceList {
   const sum: Mutable = { ...containerTotal(spec, field), ...podLevelResources(spec)?.[field] };

@@ -6,8 +6,9 @@ import type {
   ResourceRequirements,
   Volume,
 } from 'kubernetes-types/core/v1.d.ts';
+import { memoized } from '../../../../protocol/collections.ts';
 import type { Release } from '../../../versions/index.ts';
-import { changeField, fill, fillZero, mapSame, memoise, memoiseByRelease, withField } from '../../fill.ts';
+import { changeField, fill, fillZero, mapSame, memoiseByRelease, withField } from '../../fill.ts';
 import { canonicalResources } from '../resources.ts';
 import { containerTotal } from './amounts.ts';
 import { canonicalRequirements, defaultContainer } from './container-defaults.ts';
@@ -68,8 +69,8 @@ const defaultPodSpec = memoiseByRelease((spec: PodSpec, release): PodSpec => {
 });
 
 // Binding gives a pod a new spec object that still shares these lists with its template.
-const defaultVolumes = memoise((volumes: Volume[]) => mapSame(volumes, defaultVolume));
-const defaultContainers = memoise((containers: Container[]) => mapSame(containers, defaultContainer));
+const defaultVolumes = memoized((volumes: Volume[]) => mapSame(volumes, defaultVolume));
+const defaultContainers = memoized((containers: Container[]) => mapSame(containers, defaultContainer));
 
 function defaultEphemeral<T extends Container>(container: T): T {
   return defaultContainer(container) as T;
@@ -86,7 +87,7 @@ const defaultPodTemplate = memoiseByRelease((template: PodTemplateSpec, release)
 export const withDefaultTemplate = <T extends { template?: PodTemplateSpec }>(spec: T, release?: Release): T =>
   changeField(spec, 'template', (template) => defaultPodTemplate(template, release));
 
-const requestAllLimits = memoise((containers: Container[]) => mapSame(containers, requestLimits));
+const requestAllLimits = memoized((containers: Container[]) => mapSame(containers, requestLimits));
 
 /** Defaults each missing request to the resource's limit. */
 function requestLimits(container: Container): Container {

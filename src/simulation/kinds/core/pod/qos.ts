@@ -1,5 +1,5 @@
 import type { Container, PodSpec } from 'kubernetes-types/core/v1.d.ts';
-import { memoise } from '../../fill.ts';
+import { memoized } from '../../../../protocol/collections.ts';
 import { compareQuantities, isPositiveQuantity } from '../resources.ts';
 import { podLevelResources } from './pod-level-resources.ts';
 
@@ -9,7 +9,7 @@ type QosClass = 'Guaranteed' | 'Burstable' | 'BestEffort';
  * BestEffort: no container asks for cpu or memory. Guaranteed: every container limits both and requests as much.
  * Pod-level resources count instead of the containers'. Source: kubernetes v1.34 pkg/apis/core/v1/helper/qos/qos.go, ComputePodQOS.
  */
-export const podQosClass = memoise((spec: PodSpec): QosClass => {
+export const podQosClass = memoized((spec: PodSpec): QosClass => {
   const resources = podLevelResources(spec);
   const containers = resources ? [{ resources }] : [...(spec.containers ?? []), ...(spec.initContainers ?? [])];
   if (!containers.some(asksForAnything)) return 'BestEffort';

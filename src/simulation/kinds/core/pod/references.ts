@@ -1,4 +1,5 @@
 import type { Container, PodSpec } from 'kubernetes-types/core/v1.d.ts';
+import { getOrInsert } from '../../../../protocol/collections.ts';
 import type { KubeObject } from '../../../apimachinery/meta.ts';
 
 /** The names of the objects that a pod references in its namespace. */
@@ -16,9 +17,7 @@ const known = new WeakMap<PodSpec, PodReferences>();
 /** Source: kubernetes v1.32 pkg/api/pod/util.go, VisitPodSecretNames and VisitPodConfigmapNames. */
 export function referencesOf(pod: KubeObject): PodReferences {
   const spec = pod.spec as PodSpec;
-  let references = known.get(spec);
-  if (references === undefined) known.set(spec, (references = read(spec)));
-  return references;
+  return getOrInsert(known, spec, read);
 }
 
 function read(spec: PodSpec): PodReferences {

@@ -1,6 +1,6 @@
 import type { Container, PodSpec } from 'kubernetes-types/core/v1.d.ts';
+import { memoized } from '../../../../protocol/collections.ts';
 import { milliValue, value } from '../../../apimachinery/quantity.ts';
-import { memoise } from '../../fill.ts';
 import { podLevelResources } from './pod-level-resources.ts';
 
 /** Amounts of resources as whole numbers. `scalars` holds extended resources and huge pages by name, in whole units. */
@@ -57,13 +57,13 @@ function raise(into: Amounts, to: Resources): void {
  * sidecars started before it if that is more. A pod-level request replaces that, and the RuntimeClass overhead is
  * added. Memoized per spec object. Source: kubernetes v1.34 component-helpers resource/helpers.go, PodRequests.
  */
-export const podRequests = memoise((spec: PodSpec): Resources => total(spec, requestsOf, 'requests'));
+export const podRequests = memoized((spec: PodSpec): Resources => total(spec, requestsOf, 'requests'));
 
 /**
  * Like podRequests, for limits. Overhead is added only to resources that have a limit. Source: kubernetes v1.32
  * component-helpers resource/helpers.go, PodLimits.
  */
-export const podLimits = memoise((spec: PodSpec): Resources => total(spec, limitsOf, 'limits'));
+export const podLimits = memoized((spec: PodSpec): Resources => total(spec, limitsOf, 'limits'));
 
 /** The most that a pod may use. Undefined means unlimited. */
 interface Ceiling {
@@ -76,7 +76,7 @@ interface Ceiling {
  * An init container counts together with the sidecars before it. Source: kubernetes v1.32 pkg/kubelet/cm/helpers_linux.go,
  * ResourceConfigForPod.
  */
-export const podCeiling = memoise((spec: PodSpec): Ceiling => {
+export const podCeiling = memoized((spec: PodSpec): Ceiling => {
   const { milliCpu, memoryBytes } = podLimits(spec);
   const isLimited = (resource: 'cpu' | 'memory'): boolean => {
     if (value(podLevelResources(spec)?.limits?.[resource] ?? '0') > 0) return true;
@@ -102,7 +102,7 @@ export const podCeiling = memoise((spec: PodSpec): Ceiling => {
  * 200Mi. Source: kubernetes v1.32 pkg/scheduler/framework/types.go, calculateResource;
  * pkg/scheduler/util/pod_resources.go.
  */
-export const podNonZeroRequests = memoise((spec: PodSpec): Resources => total(spec, nonZeroRequestsOf, 'requests'));
+export const podNonZeroRequests = memoized((spec: PodSpec): Resources => total(spec, nonZeroRequestsOf, 'requests'));
 
 function requestsOf(container: Container): Amounts {
   return amountsOf(container.resources?.requests);

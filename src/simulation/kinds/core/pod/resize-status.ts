@@ -1,7 +1,8 @@
 import type { Container, ContainerStatus, Pod, PodCondition, PodSpec } from 'kubernetes-types/core/v1.d.ts';
 import type { ResourceRequirements } from 'kubernetes-types/core/v1.d.ts';
+import { memoized } from '../../../../protocol/collections.ts';
 import { deepEqual } from '../../../apimachinery/equality.ts';
-import { changeField, mapSame, memoise, withField } from '../../fill.ts';
+import { changeField, mapSame, withField } from '../../fill.ts';
 import { compareQuantities } from '../resources.ts';
 import type { NewerPodSpec, NewerPodStatus } from './newer-fields.ts';
 
@@ -25,7 +26,7 @@ type Combine = (desired: ResourceRequirements, reported: Reported) => ResourceRe
 /** Returns the pod's spec with the resources that its containers have now. Without a resize, that is the same object. */
 export const actualSpec = (pod: Pod): PodSpec => (mayBeResized(pod) ? actual(pod) : pod.spec!);
 
-const actual = memoise((pod: Pod) => combined(pod, (_desired, { resources }) => resources!));
+const actual = memoized((pod: Pod) => combined(pod, (_desired, { resources }) => resources!));
 
 /**
  * Returns the pod's spec with the resources that the scheduler and quotas count. During a resize, that is the largest
@@ -34,7 +35,7 @@ const actual = memoise((pod: Pod) => combined(pod, (_desired, { resources }) => 
  */
 export const countedSpec = (pod: Pod): PodSpec => (mayBeResized(pod) ? counted(pod) : pod.spec!);
 
-const counted = memoise((pod: Pod): PodSpec => {
+const counted = memoized((pod: Pod): PodSpec => {
   const isInfeasible = resizeCondition(pod, RESIZE_PENDING)?.reason === 'Infeasible';
   return combined(pod, (desired, { resources, allocatedResources }) => {
     const base = isInfeasible ? resources! : desired;

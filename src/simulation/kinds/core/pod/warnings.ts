@@ -1,9 +1,9 @@
 import type { Container, Pod, PodAffinityTerm, PodSpec, PodTemplateSpec } from 'kubernetes-types/core/v1.d.ts';
+import { memoized } from '../../../../protocol/collections.ts';
 import { path } from '../../../apimachinery/field.ts';
 import type { Path } from '../../../apimachinery/field.ts';
 import { quote } from '../../../apimachinery/go-format.ts';
 import { isDNS1123Label } from '../../../apimachinery/validation.ts';
-import { memoise } from '../../fill.ts';
 import { nodeLabelWarnings, renamedLabels } from '../node/renamed-labels.ts';
 import { canonical, isWholeQuantity } from '../resources.ts';
 import { claimSpecWarnings } from '../storage-warnings.ts';
@@ -85,7 +85,7 @@ function annotationWarnings({ metadata, spec }: Pod | PodTemplateSpec): string[]
 }
 
 // Lists warnings in kube-apiserver's order. Annotation warnings are handled separately.
-const warningsOf = memoise((spec: PodSpec): readonly string[] => {
+const warningsOf = memoized((spec: PodSpec): readonly string[] => {
   const at = path('spec');
   return [
     ...selectionWarnings(spec, at),

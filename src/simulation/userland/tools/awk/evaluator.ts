@@ -1,3 +1,4 @@
+import { getOrInsert } from '../../../../protocol/collections.ts';
 import type { SafeRegExp } from '../../../apimachinery/regexp/safe-regexp.ts';
 import { power } from './mathematics.ts';
 import { functions, match, type FunctionHost, split, substitute } from './functions.ts';
@@ -68,9 +69,7 @@ export class Evaluator implements FunctionHost {
   array(name: string): AwkArray {
     const local = this.frame.get(name);
     if (local) return (local.array ??= new Map());
-    let found = this.arrays.get(name);
-    if (!found) this.arrays.set(name, (found = new Map()));
-    return found;
+    return getOrInsert(this.arrays, name, () => new Map());
   }
 
   /** Enters a function and returns a callback that leaves it. An unset variable passed by name may become an array. */
@@ -93,9 +92,7 @@ export class Evaluator implements FunctionHost {
 
   /** Whether an expression calls nothing that takes time. */
   isInstant(expression: Expression): boolean {
-    let known = this.instants.get(expression);
-    if (known === undefined) this.instants.set(expression, (known = this.looksInstant(expression)));
-    return known;
+    return getOrInsert(this.instants, expression, () => this.looksInstant(expression));
   }
 
   private looksInstant(expression: Expression): boolean {

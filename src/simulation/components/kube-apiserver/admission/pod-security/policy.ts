@@ -1,5 +1,5 @@
+import { memoized } from '../../../../../protocol/collections.ts';
 import { type FieldError, invalid, path } from '../../../../apimachinery/field.ts';
-import { memoise } from '../../../../kinds/fill.ts';
 
 export type Level = 'privileged' | 'baseline' | 'restricted';
 
@@ -39,7 +39,7 @@ export const levelText = ({ level, minor }: LevelVersion): string =>
 export const policyOf = (labels: Labels | undefined): Policy => (labels === undefined ? PRIVILEGED : read(labels));
 
 /** Memoized because it's called for every pod and is the same for all pods in a namespace. */
-const read = memoise((labels: Labels): Policy => {
+const read = memoized((labels: Labels): Policy => {
   if (!Object.keys(labels).some((label) => label.startsWith(PREFIX))) return PRIVILEGED;
   const errors: FieldError[] = [];
   const level = (mode: string, fallback: Level): LevelVersion => ({

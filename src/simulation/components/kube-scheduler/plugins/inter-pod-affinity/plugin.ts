@@ -1,4 +1,5 @@
 import type { Pod } from 'kubernetes-types/core/v1.d.ts';
+import { getOrInsert } from '../../../../../protocol/collections.ts';
 import type { Typed } from '../../../../apimachinery/meta.ts';
 import { Action } from '../../framework/cluster-event.ts';
 import { type AffinityTerm, termMatches } from '../../framework/affinity-term.ts';
@@ -27,9 +28,7 @@ export function interPodAffinity(handle: Handle, pluginArgs: PluginArgs): AnyPlu
   const seen = new WeakMap<Pod, PodInfo>();
 
   function infoOf(other: Pod): PodInfo {
-    let info = seen.get(other);
-    if (info === undefined) seen.set(other, (info = new PodInfo(other as Typed<Pod>)));
-    return info;
+    return getOrInsert(seen, other, () => new PodInfo(other as Typed<Pod>));
   }
 
   const isAbout = (term: AffinityTerm, { namespace, labels }: PodInfo): boolean =>

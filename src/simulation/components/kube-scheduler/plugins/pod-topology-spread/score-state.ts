@@ -1,3 +1,4 @@
+import { getOrInsert } from '../../../../../protocol/collections.ts';
 import type { Snapshot } from '../../cache/snapshot.ts';
 import { HOSTNAME, type NodeInfo } from '../../framework/node-info.ts';
 import type { PodInfo } from '../../framework/pod-info.ts';
@@ -96,7 +97,5 @@ function selectedCounts(
 const weights = new Map<number, number>();
 
 function weightOf(domains: number): number {
-  let weight = weights.get(domains);
-  if (weight === undefined) weights.set(domains, (weight = naturalLogarithm(domains + 2)));
-  return weight;
+  return getOrInsert(weights, domains, () => naturalLogarithm(domains + 2));
 }
