@@ -176,7 +176,9 @@ export function readHandIns(source: string): ReadHandIn[] {
 
 function readText(content: string): ReadHandIn[] {
   const codes = [...content.matchAll(LINK)].map(([, lines]) => lines!.replace(/[\s>]/g, ''));
-  const file = content.startsWith('{') ? readJson(content) : failure('notHandIn');
+  // A file that was pasted into a message has text around it, such as a Markdown fence.
+  const start = content.search(/^\{|\{\s*"kubeglass"/);
+  const file = start < 0 ? failure('notHandIn') : readJson(content.slice(start, content.lastIndexOf('}') + 1));
   if (file.some(({ ok }) => ok) || codes.length === 0) return file;
   // Each link gets an equal share of the limit, so that many small decompression bombs can't exhaust the memory.
   const distinct = [...new Set(codes)];

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { lessonFrom, webLesson } from '../../../../tests/harness/lessons.ts';
-import { handInLink, handInOf, readHandIns } from '../logic/hand-in.ts';
+import { handInLink, handInOf, handInText, readHandIns } from '../logic/hand-in.ts';
 
 const lesson = lessonFrom(webLesson(['A'], ['B']));
 const work = { commands: [], nowUs: 1, visits: [], answers: {}, hints: {}, seconds: 1 };
@@ -13,6 +13,13 @@ test.each(['\n', '\r\n', ' \r\n', '\r\n> '])('a link that mail wrapped with %j i
   expect(read(`${ada}${lineBreak}${bo}`)).toEqual(['Ada', 'Bo']);
   for (const word of ['A', 'Bo', 'Ada', 'Best', 'Thanks, Ada', '--'])
     expect(read(`Hello\n${ada}${lineBreak}${word}`)).toEqual(['Ada']);
+});
+
+test('a file that was pasted into a message is read, and one that was cut off is damaged', () => {
+  const file = handInText(handInOf(lesson, { ...work, name: 'Ada' }));
+  expect(read(`Here it is:\n\`\`\`json\n${file}\n\`\`\`\nThanks`)).toEqual(['Ada']);
+  expect(read(`Here it is:\n${file.slice(0, -20)}`)).toEqual(['damaged']);
+  expect(read('kind: Pod\nmetadata: {name: a}')).toEqual(['notHandIn']);
 });
 
 test('a wrapped link that lacks its last line is damaged', () => {

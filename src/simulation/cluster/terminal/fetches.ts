@@ -38,7 +38,7 @@ const hostOf = (url: string): string => url.split(/[/:?]/)[3];
 /**
  * The files that one terminal's commands are waiting for. The simulation never fetches: it asks the page with an
  * output record, and the page answers with a logged command, so a replay finds the text in the log.
- * Differs: the terminal fetches only UTF-8 text of up to 4 MB, with a plain GET request from the browser, and doesn't
+ * Differs: the terminal fetches only text of up to 4 MB, with a plain GET request from the browser, and doesn't
  * follow redirects. It sends no headers or credentials, and the host must allow cross-origin requests.
  */
 export class Fetches {

@@ -21,6 +21,7 @@ ${FENCE}
 
 test.each([
   ['a heading', lesson.replace('## ', '##\u00a0'), 8, 'noBreakSpace'],
+  ['a colored heading', lesson.replace('## ', '\x1b[32m## '), 8, 'colorCodes'],
   ['the front matter', lesson.replace('id: pasted', 'id:\u00a0pasted'), 3, 'noBreakSpace'],
   ['a step block', lesson.replace('- {text: It does not', '-\u00a0{text: It does not'), 14, 'noBreakSpace'],
   ['an indented heading', lesson.replace('## ', '\t## '), 8, 'markdownTab'],

@@ -37,7 +37,8 @@ function pasteProblems(source: string): LessonProblem[] {
   const problems: LessonProblem[] = [];
   let part: Part = 'start';
   for (const [index, line] of source.split(/\r\n?|\n/).entries()) {
-    const [, reason] = mistakes[part].find(([pattern]) => pattern.test(line)) ?? [];
+    const [, mistake] = mistakes[part].find(([pattern]) => pattern.test(line)) ?? [];
+    const reason = part !== 'code' && line.includes('\x1b[') ? 'colorCodes' : mistake;
     if (reason) problems.push({ line: index + 1, field: '', reason });
     part = partAfter(part, line);
     // Only the first line with text can be what hides the front matter.

@@ -12,6 +12,7 @@ const messages = {
   yaml: 'invalid YAML: DETAIL',
   tab: "YAML can't be indented with tabs; use spaces",
   markdownTab: 'a tab at the start of a line makes it a code block; delete the tab',
+  colorCodes: "this line has a terminal's color codes, such as ESC[32m; delete them",
   noBreakSpace: 'this line has a no-break space (U+00A0); replace it with a regular space',
   strayFence: "this Markdown code fence (```) isn't part of the lesson; delete it and the one that closes it",
   required: 'is required',

@@ -71,6 +71,7 @@ export const lessonEditor = {
     yaml: 'Invalid YAML: {{detail}}',
     tab: "YAML can't be indented with tabs; use spaces",
     markdownTab: 'A tab at the start of a line makes it a code block; delete the tab',
+    colorCodes: "This line has a terminal's color codes, such as ESC[32m; delete them",
     noBreakSpace: 'This line has a no-break space (U+00A0); replace it with a regular space',
     strayFence: "This Markdown code fence (```) isn't part of the lesson; delete it and the one that closes it",
     required: 'is required',

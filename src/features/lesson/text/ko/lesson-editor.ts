@@ -73,6 +73,7 @@ export const lessonEditor: Translation<typeof english> = {
     yaml: 'YAML 문법 오류: {{detail}}',
     tab: 'YAML은 탭으로 들여 쓸 수 없습니다. 공백을 사용하세요',
     markdownTab: '탭으로 시작하는 줄은 코드 블록이 됩니다. 탭을 지우세요',
+    colorCodes: '이 줄에 ESC[32m 같은 터미널 색상 코드가 있습니다. 지우세요',
     noBreakSpace: '이 줄에 줄 바꿈 없는 공백(U+00A0)이 있습니다. 일반 공백으로 바꾸세요',
     strayFence: '이 마크다운 코드 펜스(```)는 레슨의 일부가 아닙니다. 닫는 펜스와 함께 지우세요',
     required: '필수 항목입니다',
