@@ -105,7 +105,11 @@ export const importTable: readonly Room[] = [
     typesOnly: shown,
     packages: [...types, 'acorn', '@gabrielbryk/jq-ts'],
   },
-  { room: 'simulation/cluster', mayImport: ['simulation/**', 'protocol', ...shown, 'yaml'], packages: types },
+  {
+    room: 'simulation/cluster',
+    mayImport: ['simulation/**', 'protocol', ...shown, 'yaml'],
+    packages: [...types, 'tinyqueue'],
+  },
   // Korean grammar, which the page's text and the grading command share.
   { room: 'protocol/korean', mayImport: [], packages: [] },
   { room: 'protocol/insides', mayImport: [], typesOnly: ['simulation/contracts'], packages: [] },
@@ -189,7 +193,16 @@ export const importTable: readonly Room[] = [
   {
     room: 'hosts/node',
     mayImport: ['session/**', 'simulation/cluster', 'protocol', 'yaml'],
-    packages: ['node:', 'hono', '@hono/node-server', '@peculiar/x509', 'reflect-metadata', 'ws', 'env-paths'],
+    packages: [
+      'node:',
+      'hono',
+      '@hono/node-server',
+      '@peculiar/x509',
+      'reflect-metadata',
+      'ws',
+      'env-paths',
+      '@bufbuild/protobuf',
+    ],
   },
   { room: 'hosts/*', mayImport: ['simulation/cluster', 'protocol'], packages: ['node:'] },
   { room: 'app/i18n', mayImport: ['protocol/korean', 'protocol/time.ts'], packages: ['i18next', 'react'] },

@@ -1,5 +1,5 @@
 import * as z from 'zod/mini';
-import { unknownFields } from './unknown-fields.ts';
+import { pathOf, unknownFields } from './unknown-fields.ts';
 
 /** Why a field was rejected. `code` selects a translated message, and `limit` fills its placeholder. */
 export interface Refusal {
@@ -115,13 +115,6 @@ const misfit = (issues: readonly z.core.$ZodIssue[]): number =>
     issues.some(({ path, code }) => path.length === 0 && (code === 'invalid_type' || code === 'unrecognized_keys')),
   );
 const depth = ({ path, code }: z.core.$ZodIssue): number => path.length + (code === 'invalid_type' ? 0 : 0.5);
-
-const pathOf = (around: string, path: readonly PropertyKey[]): string =>
-  path.reduce<string>(
-    (field, name) =>
-      typeof name === 'number' ? `${field}[${name}]` : field === '' ? String(name) : `${field}.${String(name)}`,
-    around,
-  );
 
 export const text = (longest = 256) => z.string().check(z.maxLength(longest));
 

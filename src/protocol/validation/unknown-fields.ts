@@ -28,8 +28,10 @@ const isHolder = (value: unknown): value is Readonly<Record<string, unknown>> =>
 const likeness = (place: readonly (string | number)[]): string =>
   JSON.stringify(place.map((name) => (typeof name === 'number' ? 0 : name)));
 
-const pathOf = (field: string, place: readonly (string | number)[]): string =>
-  place.reduce<string>(
-    (path, name) => (typeof name === 'number' ? `${path}[${name}]` : path === '' ? name : `${path}.${name}`),
-    field,
+/** Appends keys and indexes to the path of a field, as in `nodes[0].name`. */
+export const pathOf = (around: string, path: readonly PropertyKey[]): string =>
+  path.reduce<string>(
+    (field, name) =>
+      typeof name === 'number' ? `${field}[${name}]` : field === '' ? String(name) : `${field}.${String(name)}`,
+    around,
   );

@@ -3,6 +3,11 @@ export function compareStrings(a: string, b: string): number {
   return a < b ? -1 : a > b ? 1 : 0;
 }
 
+/** The entries of a map in the order of their keys, as Go prints and serializes them. */
+export const sortedEntries = <T = unknown>(
+  map: Readonly<Record<string, T>> | object | null | undefined,
+): [string, T][] => Object.entries<T>((map ?? {}) as Record<string, T>).sort(([a], [b]) => compareStrings(a, b));
+
 type Fields = Readonly<Record<string, unknown>>;
 
 /**

@@ -1,4 +1,5 @@
 import { hasRawBytes } from './binary.ts';
+import { sortedEntries } from './equality.ts';
 
 /** A value as in a manifest, with the name of its Go struct in the API's schemas. */
 export type GoSource = readonly [struct: string, value: unknown];
@@ -52,7 +53,7 @@ export function goValue(value: unknown): string {
   if (value instanceof GoText) return value.text;
   if (typeof value !== 'object') return String(value);
   if (Array.isArray(value)) return value.every(isString) ? goStrings(value) : JSON.stringify(value);
-  const entries = Object.entries(value).sort(([a], [b]) => (a < b ? -1 : a > b ? 1 : 0));
+  const entries = sortedEntries(value);
   if (!entries.every(([, v]) => isString(v))) return JSON.stringify(value);
   return `map[string]string{${entries.map(([k, v]) => `${quote(k)}:${quote(v as string)}`).join(', ')}}`;
 }

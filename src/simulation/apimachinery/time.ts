@@ -80,14 +80,7 @@ const rfc3339 = /^(\d{4})-(\d\d)-(\d\d)T(\d\d):(\d\d):(\d\d)(?:\.(\d+))?(?:Z|([+
 function parseRfc3339(text: string): number {
   const match = rfc3339.exec(text);
   if (match === null) return NaN;
-  const [year, month, dayOfMonth, hour, minute, second] = match.slice(1, 7).map(Number) as [
-    number,
-    number,
-    number,
-    number,
-    number,
-    number,
-  ];
+  const [year, month, dayOfMonth, hour, minute, second] = match.slice(1, 7).map(Number);
   if (
     month < 1 ||
     month > 12 ||

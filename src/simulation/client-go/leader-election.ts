@@ -1,7 +1,7 @@
 import type { Lease } from 'kubernetes-types/coordination/v1.d.ts';
 import type { Typed } from '../apimachinery/meta.ts';
 import { formatMicroTime } from '../apimachinery/time.ts';
-import type { Process } from '../engine/index.ts';
+import type { Actor, Process } from '../engine/index.ts';
 import { type Client, isFailure } from './client.ts';
 import { leases } from './resources.ts';
 
@@ -143,4 +143,11 @@ export class LeaderElector {
       spec,
     } as Typed<Lease>;
   }
+}
+
+/** A new identity for a leader election: the machine's name and a UUID. */
+export function candidateIdentity(self: Actor): string {
+  const random = self.engine.random.stream(`${self.id}/identity`);
+  const hex = (digits: number): string => random.uint32().toString(16).padStart(8, '0').slice(0, digits);
+  return `${self.machine.name}_${hex(8)}-${hex(4)}-4${hex(3)}-a${hex(3)}-${hex(8)}${hex(4)}`;
 }

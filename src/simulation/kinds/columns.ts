@@ -1,3 +1,4 @@
+import { sortedEntries } from '../apimachinery/equality.ts';
 import type { KubeObject } from '../apimachinery/meta.ts';
 import { ageOf } from './age.ts';
 import type { Printer, PrinterColumn } from './kind.ts';
@@ -35,7 +36,7 @@ export function orNone(text: string | undefined | null): string {
 
 /** 'a=b,c=d' sorted by key, '<none>' without labels. Source: apimachinery labels, FormatLabels. */
 export function labelText(labels: Readonly<Record<string, string>> | undefined | null): string {
-  const entries = Object.entries(labels ?? {}).sort(([a], [b]) => (a < b ? -1 : a > b ? 1 : 0));
+  const entries = sortedEntries(labels);
   return orNone(entries.map(([key, value]) => `${key}=${value}`).join(','));
 }
 

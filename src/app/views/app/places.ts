@@ -1,3 +1,4 @@
+import { getOrInsert } from '../../../protocol/collections.ts';
 import { isWorker, type MachineRecord, nodeBits } from '../../../protocol/index.ts';
 import { nodeHealthOf } from '../../../read-cluster/nodes.ts';
 import type { World } from '../../state/index.ts';
@@ -26,11 +27,10 @@ const workersByZone = new WeakMap<readonly string[], ReadonlyMap<string, number>
 /** The number of workers in each zone. */
 export function zonesOf(world: World): ReadonlyMap<string, number> {
   const workers = world.machinesByRole.keys('worker');
-  if (!workersByZone.has(workers)) {
+  return getOrInsert(workersByZone, workers, () => {
     const zones = [...new Set(workers.map((name) => world.get('machines', name)!.zone))].sort();
-    workersByZone.set(workers, new Map(zones.map((zone) => [zone, world.nodesByZone.count(zone)])));
-  }
-  return workersByZone.get(workers)!;
+    return new Map(zones.map((zone) => [zone, world.nodesByZone.count(zone)]));
+  });
 }
 
 export const isOff = ({ nodes, off }: Place): boolean => nodes > 0 && off === nodes;

@@ -1,4 +1,4 @@
-import { compareStrings, deepEqual } from '../equality.ts';
+import { compareStrings, deepEqual, sortedEntries } from '../equality.ts';
 import { compareQuantities, parseQuantity } from '../quantity.ts';
 import type { Operand, Step } from './parse.ts';
 
@@ -46,11 +46,7 @@ function fieldOf(value: unknown, name: string): unknown[] {
 
 function childrenOf(value: unknown): unknown[] {
   if (Array.isArray(value)) return value;
-  return value !== null && typeof value === 'object'
-    ? Object.entries(value)
-        .sort(([a], [b]) => compareStrings(a, b))
-        .map(([, child]) => child as unknown)
-    : [];
+  return value !== null && typeof value === 'object' ? sortedEntries(value).map(([, child]) => child as unknown) : [];
 }
 
 function descendants(value: unknown): unknown[] {

@@ -1,7 +1,7 @@
 import type { Behavior } from '../../../protocol/behaviors/behavior.ts';
 import { STAND_IN_DIGEST } from '../../../protocol/behaviors/stand-in.ts';
 import { BoundedCache, getOrInsert } from '../../../protocol/collections.ts';
-import { normalize, repositoryOf } from '../../components/containerd/image-name.ts';
+import { normalize, repositoryOf } from '../../apimachinery/image-name.ts';
 import type { ContainerRole, ImageOverride, ProgramExtension } from '../../contracts/image-overrides.ts';
 import type { Leniency } from '../../contracts/leniency.ts';
 import { imageOf } from '../../userland/images/find.ts';

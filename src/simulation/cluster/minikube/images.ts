@@ -1,9 +1,9 @@
 import { compareStrings } from '../../apimachinery/equality.ts';
+import { normalize } from '../../apimachinery/image-name.ts';
 import { storeOf } from '../../components/containerd/store.ts';
 import type { ImageManifest } from '../../contracts/registry.ts';
 import type { Process } from '../../engine/index.ts';
 import { imagesInArchive } from '../../userland/build/image-archive.ts';
-import { wholeName } from '../../userland/build/store.ts';
 import type { Tool } from '../../userland/terminal/index.ts';
 import { fail, flagValue, type Invocation, isEarlier, type Workstation } from './command.ts';
 import { copyImage, mainNode, nodesOf } from './nodes.ts';
@@ -17,7 +17,7 @@ function imagesNamed(
   name: string,
 ): ReadonlyMap<string, ImageManifest> | string {
   const manifest = store.images.get(store.resolve(name));
-  if (manifest) return new Map([[wholeName(name), manifest]]);
+  if (manifest) return new Map([[normalize(name), manifest]]);
   const archive = call.files.read(call.path(name));
   if (archive === undefined) return `the image '${name}' was not found. Run docker build or docker pull first.`;
   return imagesInArchive(store, archive, name);
@@ -79,7 +79,7 @@ export function* image(invocation: Invocation): Process<number> {
       return 0;
     case 'rm':
     case 'remove':
-      for (const store of stores) for (const name of names) store.removeImage(wholeName(name));
+      for (const store of stores) for (const name of names) store.removeImage(normalize(name));
       return 0;
     default:
       return fail(call, 'only "image load", "build", "pull", "ls" and "rm" are simulated.');

@@ -1,17 +1,14 @@
+import { dayName, monthName } from '../../apimachinery/calendar.ts';
 import { formatTime } from '../../apimachinery/time.ts';
 import type { Machine, Process } from '../../engine/index.ts';
 import { runningKernel } from '../../linux/index.ts';
 import type { ToolCall } from '../../userland/terminal/index.ts';
 import { optionsOf } from '../../userland/tools/options.ts';
-import { MONTHS } from './journal.ts';
 import { type KernelEntry, kernelLog } from './kernel-log.ts';
 import { fail, rejectOptions } from './units.ts';
 
 const FOLLOW_US = 1_000_000;
-const DAY_US = 86_400_000_000;
 const LEVELS = 'emerg alert crit err warn notice info debug'.split(' ');
-/** Virtual time starts on a Wednesday. */
-const DAYS = 'Wed Thu Fri Sat Sun Mon Tue'.split(' ');
 
 /** `dmesg [-T] [-t] [-w] [-l LEVELS]`. */
 export function* dmesg(machine: Machine, call: ToolCall): Process<number> {
@@ -41,7 +38,6 @@ export function* dmesg(machine: Machine, call: ToolCall): Process<number> {
 
 /** `Wed Jan  1 00:05:00 2025`. */
 function calendarTime(atUs: number): string {
-  const [year, month, day, time] = formatTime(atUs).split(/[-TZ]/);
-  const weekday = DAYS.at(Math.floor(atUs / DAY_US) % DAYS.length);
-  return `${weekday} ${MONTHS[Number(month) - 1]} ${day.replace(/^0/, ' ')} ${time} ${year}`;
+  const [year, , day, time] = formatTime(atUs).split(/[-TZ]/);
+  return `${dayName(atUs)} ${monthName(formatTime(atUs))} ${day.replace(/^0/, ' ')} ${time} ${year}`;
 }

@@ -1,4 +1,5 @@
 import type { Event } from 'kubernetes-types/core/v1.d.ts';
+import { monthName } from '../../apimachinery/calendar.ts';
 import { quote } from '../../apimachinery/go-format.ts';
 import { formatTime, timeToUs } from '../../apimachinery/time.ts';
 import { EtcdDisk } from '../../components/etcd/index.ts';
@@ -18,11 +19,10 @@ export interface Entry {
 const MAX_STARTS = 100;
 const RESTART_US = 10_000_000;
 const START_ERROR = /"command failed"|Failed at step/;
-export const MONTHS = 'Jan Feb Mar Apr May Jun Jul Aug Sep Oct Nov Dec'.split(' ');
 
 export function formatEntry({ name }: Machine, { atUs, source, text }: Entry): string {
   const time = formatTime(atUs);
-  return `${MONTHS[Number(time.slice(5, 7)) - 1]} ${time.slice(8, 10)} ${time.slice(11, 19)} ${name} ${source}: ${text}`;
+  return `${monthName(time)} ${time.slice(8, 10)} ${time.slice(11, 19)} ${name} ${source}: ${text}`;
 }
 
 /**

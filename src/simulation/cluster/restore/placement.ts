@@ -1,3 +1,4 @@
+import TinyQueue from 'tinyqueue';
 import { groupBy } from '../../../protocol/collections.ts';
 import type { RunningWorkload } from '../../../protocol/scenarios/topology.ts';
 import type { KubeObject } from '../../apimachinery/meta.ts';
@@ -12,6 +13,8 @@ const DEFAULT_MEMORY_BYTES = 200 * 1_048_576;
 
 interface Room {
   readonly index: number;
+  /** Breaks ties: the node with the lowest rank is filled first. */
+  readonly rank: number;
   readonly cpu: number;
   readonly memory: number;
   cpuLeft: number;
@@ -26,16 +29,17 @@ interface Room {
  * already running when a session starts are placed by resource usage only. They have no affinity rules.
  */
 export class Placement {
-  /** A min-heap, with the next node to use first. */
-  private readonly rooms: Room[];
+  /** The next node to use comes first. */
+  private readonly rooms: TinyQueue<Room>;
 
   /** Orders the nodes for breaking ties, and leaves out those with a taint that repels pods. */
   constructor(nodes: readonly KubeObject[]) {
     const order = throughZones(nodes).filter((index) => !repels(nodes[index]));
-    this.rooms = order.map((index) => {
+    const rooms = order.map((index, rank): Room => {
       const { cpu, memory, pods } = nodes[index].status.allocatable;
       return {
         index,
+        rank,
         cpu: milliValue(cpu),
         memory: value(memory),
         cpuLeft: milliValue(cpu),
@@ -44,10 +48,8 @@ export class Placement {
         load: 0,
       };
     });
-    this.rank = new Map(order.map((index, rank) => [index, rank]));
+    this.rooms = new TinyQueue(rooms, (a, b) => a.load - b.load || a.rank - b.rank);
   }
-
-  private readonly rank: ReadonlyMap<number, number>;
 
   /** Returns the node index of each replica. The list is shorter than `replicas` if some don't fit. */
   place({ replicas, cpu, memory }: RunningWorkload): number[] {
@@ -55,9 +57,9 @@ export class Placement {
     const placed: number[] = [];
     const full: Room[] = [];
     while (placed.length < replicas && this.rooms.length > 0) {
-      const room = this.rooms[0];
+      const room = this.rooms.pop()!;
       if (!fits(room, asked)) {
-        full.push(this.pop());
+        full.push(room);
         continue;
       }
       room.podsLeft--;
@@ -65,47 +67,10 @@ export class Placement {
       room.memoryLeft -= asked.memory;
       room.load += (asked.cpu || DEFAULT_MILLICORES) / room.cpu + (asked.memory || DEFAULT_MEMORY_BYTES) / room.memory;
       placed.push(room.index);
-      this.sink(0);
+      this.rooms.push(room);
     }
-    for (const room of full) this.push(room);
+    for (const room of full) this.rooms.push(room);
     return placed;
-  }
-
-  private isBefore(a: Room, b: Room): boolean {
-    return a.load < b.load || (a.load === b.load && this.rank.get(a.index)! < this.rank.get(b.index)!);
-  }
-
-  private pop(): Room {
-    const { rooms } = this;
-    const [first] = rooms;
-    const last = rooms.pop()!;
-    if (rooms.length === 0) return first;
-    rooms[0] = last;
-    this.sink(0);
-    return first;
-  }
-
-  private push(room: Room): void {
-    const { rooms } = this;
-    rooms.push(room);
-    for (let at = rooms.length - 1; at > 0;) {
-      const above = (at - 1) >> 1;
-      if (!this.isBefore(rooms[at], rooms[above])) return;
-      [rooms[at], rooms[above]] = [rooms[above], rooms[at]];
-      at = above;
-    }
-  }
-
-  private sink(from: number): void {
-    const { rooms } = this;
-    for (let at = from; ;) {
-      let least = 2 * at + 1;
-      if (least >= rooms.length) return;
-      if (least + 1 < rooms.length && this.isBefore(rooms[least + 1], rooms[least])) least++;
-      if (!this.isBefore(rooms[least], rooms[at])) return;
-      [rooms[at], rooms[least]] = [rooms[least], rooms[at]];
-      at = least;
-    }
   }
 }
 

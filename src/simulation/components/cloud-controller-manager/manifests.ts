@@ -1,5 +1,6 @@
 import type { KubeObject } from '../../apimachinery/meta.ts';
 import type { Resource } from '../../client-go/index.ts';
+import { clusterRoleBindings } from '../../client-go/resources.ts';
 
 const group = 'rbac.authorization.k8s.io';
 
@@ -9,7 +10,7 @@ const group = 'rbac.authorization.k8s.io';
  */
 export const manifests: readonly (readonly [Resource, KubeObject])[] = [
   [
-    { group, version: 'v1', resource: 'clusterrolebindings', namespaced: false },
+    clusterRoleBindings,
     {
       apiVersion: `${group}/v1`,
       kind: 'ClusterRoleBinding',

@@ -5,7 +5,6 @@ import type { KubeObject, Typed } from '../../apimachinery/meta.ts';
 import {
   type Client,
   type EventRecorder,
-  type Resource,
   resources,
   type SharedInformer,
   type SharedInformerFactory,
@@ -40,13 +39,6 @@ const STATUS: KubeObject = {
   apiVersion: 'v1',
   kind: 'ConfigMap',
   metadata: { namespace: 'kube-system', name: 'cluster-autoscaler-status' },
-};
-
-const budgets: Resource<Budget> = {
-  group: 'policy',
-  version: 'v1',
-  resource: 'poddisruptionbudgets',
-  namespaced: true,
 };
 
 /**
@@ -99,7 +91,7 @@ export class Autoscaler {
     const query = { fieldSelector: 'status.phase!=Succeeded,status.phase!=Failed' };
     this.pods = informers.informer(resources.pods, { query });
     this.nodes = informers.informer(resources.nodes);
-    this.budgets = informers.informer(budgets);
+    this.budgets = informers.informer(resources.podDisruptionBudgets);
     this.removal = new Removal(client, this.cloud, this.events, this.pods);
     const news = (): void => void (this.hasNews = true);
     this.pods.addHandler({ onAdd: news, onUpdate: news, onDelete: news });

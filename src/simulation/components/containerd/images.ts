@@ -1,7 +1,7 @@
+import { normalize, repositoryOf } from '../../apimachinery/image-name.ts';
 import type { CriError, Image } from '../../contracts/cri.ts';
 import type { ImageManifest, RegistryCall, RegistryError } from '../../contracts/registry.ts';
 import { Future, isNetworkFailure, type NetworkFailure, type Process, RandomStream } from '../../engine/index.ts';
-import { normalize, repositoryOf } from './image-name.ts';
 import { IdSource } from './ids.ts';
 import type { PullInspection } from '../../../protocol/insides/container-runtime.ts';
 import { DEFAULT_BANDWIDTH, HOLLOW_IMAGE_BYTES, UNPACK_BYTES_PER_SECOND } from './options.ts';

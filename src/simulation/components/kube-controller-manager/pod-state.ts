@@ -1,4 +1,5 @@
 import type { Pod, PodCondition } from 'kubernetes-types/core/v1.d.ts';
+import { findCondition } from '../../apimachinery/conditions.ts';
 import type { Typed } from '../../apimachinery/meta.ts';
 import { timeToUs } from '../../apimachinery/time.ts';
 
@@ -19,12 +20,8 @@ export function isPodFinished(pod: PodObject): boolean {
   return phase === 'Succeeded' || phase === 'Failed';
 }
 
-export function podCondition(pod: PodObject, type: string): PodCondition | undefined {
-  const conditions = pod.status?.conditions;
-  if (!conditions) return undefined;
-  for (const condition of conditions) if (condition.type === type) return condition;
-  return undefined;
-}
+export const podCondition = (pod: PodObject, type: string): PodCondition | undefined =>
+  findCondition(pod.status?.conditions, type);
 
 export const isPodReady = (pod: PodObject): boolean => podCondition(pod, 'Ready')?.status === 'True';
 

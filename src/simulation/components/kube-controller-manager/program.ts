@@ -1,7 +1,13 @@
 import type { InspectionOf } from '../../../protocol/insides/index.ts';
 import type { Lease } from 'kubernetes-types/coordination/v1.d.ts';
 import type { Typed } from '../../apimachinery/meta.ts';
-import { Client, EventRecorder, LeaderElector, SharedInformerFactory } from '../../client-go/index.ts';
+import {
+  candidateIdentity,
+  Client,
+  EventRecorder,
+  LeaderElector,
+  SharedInformerFactory,
+} from '../../client-go/index.ts';
 import type { Actor, Process, Program } from '../../engine/index.ts';
 import { type ContextParts, ControllerContext } from './context.ts';
 import { controllersFlag } from './controllers-flag.ts';
@@ -20,7 +26,7 @@ export function kubeControllerManagerProgram(options: ControllerManagerOptions):
       qps: 20,
       burst: 30,
     });
-    const identity = identityOf(self);
+    const identity = candidateIdentity(self);
     const elector = new LeaderElector(client, {
       namespace: 'kube-system',
       name: 'kube-controller-manager',
@@ -84,12 +90,6 @@ const askedOf = ({ machine }: Actor, options: ControllerManagerOptions): readonl
   controllersFlag(machine) ?? options.controllers ?? ['*'];
 
 const crash = (self: Actor): void => self.crash();
-
-function identityOf(self: Actor): string {
-  const random = self.engine.random.stream(`${self.id}/identity`);
-  const hex = (digits: number): string => random.uint32().toString(16).padStart(8, '0').slice(0, digits);
-  return `${self.machine.name}_${hex(8)}-${hex(4)}-4${hex(3)}-a${hex(3)}-${hex(8)}${hex(4)}`;
-}
 
 function leaseObject(): Typed<Lease> {
   return {

@@ -1,33 +1,12 @@
-import type { StatefulSet } from 'kubernetes-types/apps/v1.d.ts';
-import type { PersistentVolume, PersistentVolumeClaim, ReplicationController } from 'kubernetes-types/core/v1.d.ts';
-import type { PodDisruptionBudget } from 'kubernetes-types/policy/v1.d.ts';
-import type { CSINode, StorageClass, VolumeAttachment } from 'kubernetes-types/storage/v1.d.ts';
-import type { KubeObject, Typed } from '../../apimachinery/meta.ts';
+import type { KubeObject } from '../../apimachinery/meta.ts';
 import {
   byNamespace,
   NAMESPACE_INDEX,
-  type Resource,
   resources,
   type SharedInformer,
   type SharedInformerFactory,
 } from '../../client-go/index.ts';
 import type { Lister, Listers } from './framework/listers.ts';
-
-const resource = <T extends KubeObject>(group: string, name: string, namespaced: boolean): Resource<T> => ({
-  group,
-  version: 'v1',
-  resource: name,
-  namespaced,
-});
-
-const replicationControllers = resource<Typed<ReplicationController>>('', 'replicationcontrollers', true);
-const statefulSets = resource<Typed<StatefulSet>>('apps', 'statefulsets', true);
-const persistentVolumes = resource<Typed<PersistentVolume>>('', 'persistentvolumes', false);
-const persistentVolumeClaims = resource<Typed<PersistentVolumeClaim>>('', 'persistentvolumeclaims', true);
-const storageClasses = resource<Typed<StorageClass>>('storage.k8s.io', 'storageclasses', false);
-const csiNodes = resource<Typed<CSINode>>('storage.k8s.io', 'csinodes', false);
-const volumeAttachments = resource<Typed<VolumeAttachment>>('storage.k8s.io', 'volumeattachments', false);
-const podDisruptionBudgets = resource<Typed<PodDisruptionBudget>>('policy', 'poddisruptionbudgets', true);
 
 /** The scheduler's informers. They exclude terminated pods. */
 export type Informers = ReturnType<typeof informersOf>;
@@ -40,15 +19,15 @@ export function informersOf(factory: SharedInformerFactory) {
     nodes: factory.informer(resources.nodes),
     namespaces: factory.informer(resources.namespaces),
     services: factory.informer(resources.services),
-    replicationControllers: factory.informer(replicationControllers),
+    replicationControllers: factory.informer(resources.replicationControllers),
     replicaSets: factory.informer(resources.replicaSets),
-    statefulSets: factory.informer(statefulSets),
-    persistentVolumes: factory.informer(persistentVolumes),
-    persistentVolumeClaims: factory.informer(persistentVolumeClaims),
-    storageClasses: factory.informer(storageClasses),
-    csiNodes: factory.informer(csiNodes),
-    volumeAttachments: factory.informer(volumeAttachments),
-    podDisruptionBudgets: factory.informer(podDisruptionBudgets),
+    statefulSets: factory.informer(resources.statefulSets),
+    persistentVolumes: factory.informer(resources.persistentVolumes),
+    persistentVolumeClaims: factory.informer(resources.persistentVolumeClaims),
+    storageClasses: factory.informer(resources.storageClasses),
+    csiNodes: factory.informer(resources.csiNodes),
+    volumeAttachments: factory.informer(resources.volumeAttachments),
+    podDisruptionBudgets: factory.informer(resources.podDisruptionBudgets),
   };
 }
 

@@ -1,7 +1,7 @@
 import type { DetailsOf, InspectionOf } from '../../../protocol/insides/index.ts';
 import type { Lease } from 'kubernetes-types/coordination/v1.d.ts';
 import type { Typed } from '../../apimachinery/meta.ts';
-import { Client, EventRecorder, LeaderElector } from '../../client-go/index.ts';
+import { candidateIdentity, Client, EventRecorder, LeaderElector } from '../../client-go/index.ts';
 import type { Actor, Process, Program } from '../../engine/index.ts';
 import type { QueuedPodInspection, SchedulerOverview } from '../../../protocol/insides/kube-scheduler.ts';
 import type { KubeSchedulerOptions } from './options.ts';
@@ -25,7 +25,7 @@ export function kubeSchedulerProgram(options: KubeSchedulerOptions): Program {
       burst,
     });
     const scheduler = new Scheduler(self, client, options);
-    const identity = identityOf(self);
+    const identity = candidateIdentity(self);
     const elector = new LeaderElector(client, { ...LEASE, identity, ...options.election });
     const elects = options.leaderElect ?? options.config?.leaderElection?.leaderElect ?? true;
     running.set(self, scheduler);
@@ -92,12 +92,6 @@ function inspectQueued(queued: QueuedPod, backingOff: boolean): QueuedPodInspect
     unschedulablePlugins: [...unschedulablePlugins],
     gatedBy,
   };
-}
-
-function identityOf(self: Actor): string {
-  const random = self.engine.random.stream(`${self.id}/identity`);
-  const hex = (digits: number): string => random.uint32().toString(16).padStart(8, '0').slice(0, digits);
-  return `${self.machine.name}_${hex(8)}-${hex(4)}-4${hex(3)}-a${hex(3)}-${hex(8)}${hex(4)}`;
 }
 
 function leaseObject(): Typed<Lease> {

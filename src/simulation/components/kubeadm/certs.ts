@@ -1,4 +1,5 @@
 import { decodeBase64 } from '../../apimachinery/base64.ts';
+import { monthName } from '../../apimachinery/calendar.ts';
 import { formatTime, shortHumanDuration } from '../../apimachinery/time.ts';
 import type { Process } from '../../engine/index.ts';
 import { certificateExpiryUs } from '../../kinds/certificates/expiry.ts';
@@ -12,12 +13,10 @@ import { textAt } from './text-at.ts';
 import { table } from './token.ts';
 import { newCertificateKey } from './upload-certs.ts';
 
-const MONTHS = 'Jan Feb Mar Apr May Jun Jul Aug Sep Oct Nov Dec'.split(' ');
-
 /** `Jan 01, 2026 00:00 UTC`. */
 function dateOf(us: number): string {
-  const [, year, month, day, time] = /^(\d+)-(\d+)-(\d+)T(\d+:\d+)/.exec(formatTime(us))!;
-  return `${MONTHS[Number(month) - 1]} ${day}, ${year} ${time} UTC`;
+  const [, year, day, time] = /^(\d+)-\d+-(\d+)T(\d+:\d+)/.exec(formatTime(us))!;
+  return `${monthName(formatTime(us))} ${day}, ${year} ${time} UTC`;
 }
 
 /** `kubeadm certs check-expiration|renew|certificate-key`. Source: kubernetes v1.32 cmd/kubeadm/app/cmd/certs.go. */

@@ -1,10 +1,10 @@
 import type { KubeObject } from '../../apimachinery/meta.ts';
 import type { Resource } from '../../client-go/index.ts';
+import { clusterRoleBindings, clusterRoles } from '../../client-go/resources.ts';
 
 export const ACCOUNT = 'metrics-server';
 const NAME = 'system:metrics-server';
 const rbac = 'rbac.authorization.k8s.io';
-const inRbac = (resource: string): Resource => ({ group: rbac, version: 'v1', resource, namespaced: false });
 const aggregates = Object.fromEntries(
   ['admin', 'edit', 'view'].map((role) => [`${rbac}/aggregate-to-${role}`, 'true']),
 );
@@ -13,7 +13,7 @@ const READ = ['get', 'list', 'watch'];
 /** The roles of the released manifest: what metrics-server may read, and who may read metrics. Source: kubernetes-sigs/metrics-server manifests/base/rbac.yaml. */
 export const manifests: readonly (readonly [Resource, KubeObject])[] = [
   [
-    inRbac('clusterroles'),
+    clusterRoles,
     {
       apiVersion: `${rbac}/v1`,
       kind: 'ClusterRole',
@@ -22,7 +22,7 @@ export const manifests: readonly (readonly [Resource, KubeObject])[] = [
     },
   ],
   [
-    inRbac('clusterroles'),
+    clusterRoles,
     {
       apiVersion: `${rbac}/v1`,
       kind: 'ClusterRole',
@@ -34,7 +34,7 @@ export const manifests: readonly (readonly [Resource, KubeObject])[] = [
     },
   ],
   [
-    inRbac('clusterrolebindings'),
+    clusterRoleBindings,
     {
       apiVersion: `${rbac}/v1`,
       kind: 'ClusterRoleBinding',

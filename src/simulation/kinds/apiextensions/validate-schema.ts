@@ -1,3 +1,4 @@
+import { sortedEntries } from '../../apimachinery/equality.ts';
 import { type FieldError, forbidden, invalid, notSupported, type Path, required } from '../../apimachinery/field.ts';
 import { isCelError } from '../cel/program.ts';
 import { fieldReference } from './structural/field-reference.ts';
@@ -5,7 +6,7 @@ import { goInterface } from './structural/go-interface.ts';
 import { prune } from './structural/prune.ts';
 import { goRule } from './structural/go-rule.ts';
 import { compileRules } from './structural/rules.ts';
-import { additionalSchema, isMap, type JsonSchema, sortedEntries } from './structural/schema.ts';
+import { additionalSchema, isMap, type JsonSchema } from './structural/schema.ts';
 import { validateStructural } from './structural/validate-structural.ts';
 import { validateValue } from './structural/validate.ts';
 import { listErrors } from './validate-lists.ts';

@@ -1,4 +1,5 @@
-import { additionalSchema, isMap, type JsonSchema, sortedEntries } from '../apiextensions/structural/schema.ts';
+import { sortedEntries } from '../../apimachinery/equality.ts';
+import { additionalSchema, isMap, type JsonSchema } from '../apiextensions/structural/schema.ts';
 import type { CelEnvironment } from './environment.ts';
 import { celModule } from './lazy.ts';
 import { dynValue } from './values.ts';

@@ -1,4 +1,4 @@
-import { compareStrings } from '../../apimachinery/equality.ts';
+import { sortedEntries } from '../../apimachinery/equality.ts';
 import type { GoSource } from '../../apimachinery/go-format.ts';
 import type { Release } from '../../versions/index.ts';
 import { sourceFields } from '../core/persistent-volume.ts';
@@ -77,7 +77,7 @@ function valueOf(type: FieldType, value: unknown): unknown {
   if (type.kind === 'struct') return structValue(structOf(type), value as Json);
   if (type.kind === 'list') return (value as unknown[]).map((item) => valueOf(itemOf(type), item));
   if (type.kind !== 'map') return value;
-  return Object.fromEntries(Object.entries(value as Json).sort(([a], [b]) => compareStrings(a, b)));
+  return Object.fromEntries(sortedEntries(value as Json));
 }
 
 const ACRONYM = /^(api|aws|csi|dns|fc|fs|gce|grpc|http|ip|iscsi|nfs|os|rbd|se|tcp|tty|uid)(?![a-z])|^./;

@@ -2,10 +2,11 @@ import { objectKey } from '../../apimachinery/meta.ts';
 import { isNotFound } from '../../apimachinery/status.ts';
 import { formatTime } from '../../apimachinery/time.ts';
 import { isFailure, type SharedInformer } from '../../client-go/index.ts';
+import { persistentVolumes, volumeAttachments } from '../../client-go/resources.ts';
 import type { Process } from '../../engine/index.ts';
 import type { StorageContext } from './context.ts';
 import { type Driver, driverOf } from './drivers.ts';
-import { type AttachmentObject, persistentVolumes, volumeAttachments, type VolumeObject } from './resources.ts';
+import type { AttachmentObject, VolumeObject } from './resources.ts';
 
 const finalizerOf = (driver: Driver): string => `external-attacher/${driver.name.replace(/[^A-Za-z0-9-]/g, '-')}`;
 

@@ -1,7 +1,7 @@
 import type { KubeObject } from '../../apimachinery/meta.ts';
 import type { Resource } from '../../client-go/index.ts';
+import { clusterRoleBindings, clusterRoles, csiDrivers, storageClasses } from '../../client-go/resources.ts';
 import { type Driver, drivers, MINIKUBE_PROVISIONER, nfsDriver } from './drivers.ts';
-import { clusterRoleBindings, clusterRoles, csiDrivers, storageClasses } from './resources.ts';
 
 export const NAMESPACE = 'kube-system';
 export const ACCOUNT = 'csi-controller';

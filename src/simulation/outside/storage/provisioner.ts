@@ -3,21 +3,18 @@ import { objectKey, type Typed } from '../../apimachinery/meta.ts';
 import { bytesQuantity, value } from '../../apimachinery/quantity.ts';
 import { isAlreadyExists, isNotFound } from '../../apimachinery/status.ts';
 import { isFailure, resources, type SharedInformer, type Workqueue } from '../../client-go/index.ts';
+import {
+  persistentVolumeClaims,
+  persistentVolumes,
+  storageClasses,
+  volumeAttachments,
+} from '../../client-go/resources.ts';
 import { isCsiError } from '../../contracts/csi.ts';
 import type { Process } from '../../engine/index.ts';
 import type { StorageContext } from './context.ts';
 import { type Driver, driverOf, laptopDrivers } from './drivers.ts';
 import { affinityOf, placeOf, SELECTED_NODE } from './placement.ts';
-import {
-  type AttachmentObject,
-  type ClaimObject,
-  type ClassObject,
-  persistentVolumeClaims,
-  persistentVolumes,
-  storageClasses,
-  volumeAttachments,
-  type VolumeObject,
-} from './resources.ts';
+import type { AttachmentObject, ClaimObject, ClassObject, VolumeObject } from './resources.ts';
 
 const PROVISIONER = 'volume.kubernetes.io/storage-provisioner';
 const PROVISIONED_BY = 'pv.kubernetes.io/provisioned-by';

@@ -2,10 +2,11 @@ import { objectKey } from '../../apimachinery/meta.ts';
 import { bytesQuantity, value } from '../../apimachinery/quantity.ts';
 import { isNotFound } from '../../apimachinery/status.ts';
 import { isFailure, type SharedInformer } from '../../client-go/index.ts';
+import { persistentVolumeClaims, persistentVolumes } from '../../client-go/resources.ts';
 import type { Process } from '../../engine/index.ts';
 import type { StorageContext } from './context.ts';
 import { driverOf } from './drivers.ts';
-import { type ClaimObject, persistentVolumeClaims, persistentVolumes, type VolumeObject } from './resources.ts';
+import type { ClaimObject, VolumeObject } from './resources.ts';
 
 /**
  * Expands a volume when its claim requests more storage. Source: kubernetes-csi external-resizer

@@ -1,4 +1,5 @@
 import type { InspectionOf } from '../../../protocol/insides/index.ts';
+import { normalize } from '../../apimachinery/image-name.ts';
 import { splitNames } from '../../contracts/support.ts';
 import type { Process } from '../../engine/index.ts';
 import { type Files, isDirectory } from '../shell/world.ts';
@@ -8,7 +9,6 @@ import { readAll } from '../shell/streams.ts';
 import { archiveOf, imagesInArchive, shortName } from './image-archive.ts';
 import { Builder } from './builder.ts';
 import { isPodman, login, logout } from './login.ts';
-import { wholeName } from './store.ts';
 import { buildFlagSupport } from './support.ts';
 import { configOf, fetchLayers, type Line, manifestOf, push } from './transfer.ts';
 import type { Variable } from './variables.ts';
@@ -165,9 +165,9 @@ function* build(call: ToolCall, line: Line, args: readonly string[]): Process<nu
 
 /** The full name for a new tag. Podman and Buildah put a name without a registry under `localhost/`. */
 function newName(call: ToolCall, name: string): string {
-  const whole = wholeName(name);
+  const whole = normalize(name);
   return isPodman(call) && whole.startsWith('docker.io/') && !name.startsWith('docker.io/')
-    ? wholeName(`localhost/${name}`)
+    ? normalize(`localhost/${name}`)
     : whole;
 }
 
@@ -202,7 +202,7 @@ function* images(call: ToolCall, { store }: Line): Process<number> {
 function* send(call: ToolCall, line: Line, args: readonly string[]): Process<number> {
   const { out, err } = call;
   const [name = '', destination = name] = optionsOf(['push', ...args]).rest;
-  const whole = wholeName(destination.replace(/^docker:\/\//, ''));
+  const whole = normalize(destination.replace(/^docker:\/\//, ''));
   const manifest = line.store.images.get(storedName(call, line, name));
   out(`The push refers to repository [${whole.slice(0, whole.lastIndexOf(':'))}]\n`);
   if (!manifest) return (err(`An image does not exist locally with the tag: ${name.split(':')[0]}\n`), 1);
@@ -218,7 +218,7 @@ function* send(call: ToolCall, line: Line, args: readonly string[]): Process<num
 }
 
 function* pull({ out, err }: ToolCall, line: Line, [name = '']: readonly string[]): Process<number> {
-  const whole = wholeName(name);
+  const whole = normalize(name);
   const manifest = yield* manifestOf(line, whole);
   const bytes = typeof manifest === 'string' ? manifest : yield* fetchLayers(line, whole, manifest);
   if (typeof manifest === 'string' || typeof bytes === 'string')

@@ -1,6 +1,7 @@
+import { normalize } from '../../apimachinery/image-name.ts';
 import type { ImageManifest } from '../../contracts/registry.ts';
 import { packArchive } from '../../apimachinery/archive.ts';
-import { type ImageStore, wholeName } from './store.ts';
+import type { ImageStore } from './store.ts';
 import { goArchiveErrors, unpackArchive } from '../../apimachinery/unpack-archive.ts';
 import { isGzip } from '../../apimachinery/gzip.ts';
 
@@ -44,7 +45,7 @@ export function imagesInArchive(
   for (const [, config, name] of index.matchAll(/"Config":"([^"]+)","RepoTags":\["([^"]+)"/g)) {
     const manifest = store.saved.get(config);
     if (!manifest) return foreign;
-    images.set(wholeName(name), manifest);
+    images.set(normalize(name), manifest);
   }
   return images.size > 0 ? images : foreign;
 }

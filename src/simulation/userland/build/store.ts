@@ -1,3 +1,4 @@
+import { normalize } from '../../apimachinery/image-name.ts';
 import type { ImageManifest } from '../../contracts/registry.ts';
 
 /** The images and the build cache on the user's machine. */
@@ -25,7 +26,7 @@ export class ImageStore {
 
   /** The full name that an image is stored under. A name without a registry also finds Podman's `localhost/NAME`. */
   resolve(name: string): string {
-    const whole = wholeName(name);
+    const whole = normalize(name);
     const local = whole.replace(/^docker\.io\/(library\/)?/, 'localhost/');
     return !this.images.has(whole) && this.images.has(local) ? local : whole;
   }
@@ -44,13 +45,4 @@ export class ImageStore {
 export interface Layer {
   readonly digest: string;
   readonly sizeBytes: number;
-}
-
-/** Expands a short image name: `you/shop` → `docker.io/you/shop:latest`. */
-export function wholeName(image: string): string {
-  const slash = image.indexOf('/');
-  const first = slash < 0 ? '' : image.slice(0, slash);
-  const hasHost = first.includes('.') || first.includes(':') || first === 'localhost';
-  const path = hasHost ? image : `docker.io/${slash < 0 ? 'library/' : ''}${image}`;
-  return path.includes('@') || path.lastIndexOf(':') > path.lastIndexOf('/') ? path : `${path}:latest`;
 }

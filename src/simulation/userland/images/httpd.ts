@@ -1,3 +1,4 @@
+import { dayName } from '../../apimachinery/calendar.ts';
 import type { HttpAnswer, ProgramFiles, ProgramMain } from '../../contracts/programs.ts';
 import type { Image, ProgramCall } from './image.ts';
 import { clock, combined, longDate, mebibytes, printEach, serve, versionOf } from './serve.ts';
@@ -6,14 +7,11 @@ import { apacheConfiguration, apacheBindError, apacheBindings, DEFAULT_CONF, HTT
 import { serverProgram, type ServerCommand } from './server-program.ts';
 import { apacheSettings } from './server-support.ts';
 
-const days = ['Wed', 'Thu', 'Fri', 'Sat', 'Sun', 'Mon', 'Tue'];
-
 /** Apache's error log: `[Wed Jan 01 00:00:05.123456 2025] [core:notice] [pid 1:tid 1] …`. */
 export function apacheLog(io: ProgramCall['io'], module: string, text: string, thread = ':tid 1'): string {
   const { date, time, ms } = clock(io);
   const [day, month, year] = longDate(date).split(' ');
-  const weekday = days[Math.floor(io.nowUs() / 86_400_000_000) % 7];
-  return `[${weekday} ${month} ${day} ${time}.${ms}000 ${year}] [${module}:notice] [pid 1${thread}] ${text}`;
+  return `[${dayName(io.nowUs())} ${month} ${day} ${time}.${ms}000 ${year}] [${module}:notice] [pid 1${thread}] ${text}`;
 }
 
 /** Apache's warning when ServerName isn't set. */

@@ -1,3 +1,4 @@
+import { monthName } from '../../apimachinery/calendar.ts';
 import { formatTime } from '../../apimachinery/time.ts';
 import type { HttpRequest, Listener, ProgramIo, ProgramMain } from '../../contracts/programs.ts';
 import type { ProgramCall } from './image.ts';
@@ -73,11 +74,9 @@ export function clock(io: Pick<ProgramIo, 'nowUs'>): {
   return { date: text.slice(0, 10), time: text.slice(11, 19), ms };
 }
 
-const months = ['Jan', 'Feb', 'Mar', 'Apr', 'May', 'Jun', 'Jul', 'Aug', 'Sep', 'Oct', 'Nov', 'Dec'];
-
 /** Formats a date as `01 Jan 2025`, with `between` as the separator. */
 export const longDate = (date: string, between = ' '): string =>
-  [date.slice(8, 10), months[Number(date.slice(5, 7)) - 1], date.slice(0, 4)].join(between);
+  [date.slice(8, 10), monthName(date), date.slice(0, 4)].join(between);
 
 const lastLogTime = { second: NaN, text: '' };
 

@@ -3,18 +3,18 @@ import type { ValidatingWebhookConfiguration } from 'kubernetes-types/admissionr
 import { encodeBase64 } from '../../apimachinery/base64.ts';
 import type { Typed } from '../../apimachinery/meta.ts';
 import { formatTime } from '../../apimachinery/time.ts';
+import { inGroup } from '../../client-go/resources.ts';
 import type { ProgramIo } from '../../contracts/programs.ts';
-import { Client, isFailure, type Resource, resources } from '../../client-go/index.ts';
+import { Client, isFailure, resources } from '../../client-go/index.ts';
 import type { Process } from '../../engine/index.ts';
 import { accountOf } from '../daemons/account.ts';
 import type { ContainerDaemon } from '../daemons/daemon.ts';
 
-const webhooks: Resource<Typed<ValidatingWebhookConfiguration>> = {
-  group: 'admissionregistration.k8s.io',
-  version: 'v1',
-  resource: 'validatingwebhookconfigurations',
-  namespaced: false,
-};
+const webhooks = inGroup<Typed<ValidatingWebhookConfiguration>>(
+  'admissionregistration.k8s.io',
+  'validatingwebhookconfigurations',
+  false,
+);
 
 /** The `create` or `patch` task. Returns an error message if it fails. */
 type Task = (

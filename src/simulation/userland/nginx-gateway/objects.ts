@@ -1,5 +1,5 @@
 import type { Condition, LabelSelector, Typed } from '../../apimachinery/meta.ts';
-import type { Resource } from '../../client-go/index.ts';
+import { inGroup } from '../../client-go/resources.ts';
 
 /** A reference from one object to another. */
 interface Reference {
@@ -135,22 +135,7 @@ export type ReferenceGrant = Typed<{
 
 export const GROUP = 'gateway.networking.k8s.io';
 
-export const gatewayClasses: Resource<GatewayClass> = {
-  group: GROUP,
-  version: 'v1',
-  resource: 'gatewayclasses',
-  namespaced: false,
-};
-export const gateways: Resource<Gateway> = { group: GROUP, version: 'v1', resource: 'gateways', namespaced: true };
-export const httpRoutes: Resource<HttpRoute> = {
-  group: GROUP,
-  version: 'v1',
-  resource: 'httproutes',
-  namespaced: true,
-};
-export const referenceGrants: Resource<ReferenceGrant> = {
-  group: GROUP,
-  version: 'v1beta1',
-  resource: 'referencegrants',
-  namespaced: true,
-};
+export const gatewayClasses = inGroup<GatewayClass>(GROUP, 'gatewayclasses', false);
+export const gateways = inGroup<Gateway>(GROUP, 'gateways');
+export const httpRoutes = inGroup<HttpRoute>(GROUP, 'httproutes');
+export const referenceGrants = inGroup<ReferenceGrant>(GROUP, 'referencegrants', true, 'v1beta1');

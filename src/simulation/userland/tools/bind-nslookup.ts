@@ -3,7 +3,7 @@ import type { ContainerCall } from './call.ts';
 import { isAddress, plain, reverseName, search } from './lookup.ts';
 import { settingsOf } from './resolver.ts';
 
-function recordText({ name, type, value }: DnsRecord): string {
+export function recordText({ name, type, value }: DnsRecord): string {
   switch (type) {
     case 'A':
       return `Name:\t${plain(name)}\nAddress: ${value}\n`;

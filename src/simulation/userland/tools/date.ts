@@ -1,3 +1,4 @@
+import { dayName, longDayName, longMonthName, monthName } from '../../apimachinery/calendar.ts';
 import { formatTime, parseTime } from '../../apimachinery/time.ts';
 import { refuses } from '../../contracts/leniency.ts';
 import { notSimulatedNote } from '../../contracts/support.ts';
@@ -6,22 +7,16 @@ import type { ToolCall } from './call.ts';
 import { parseDate } from './date-input.ts';
 import { type Options, optionsOf } from './options.ts';
 
-const days = ['Wed', 'Thu', 'Fri', 'Sat', 'Sun', 'Mon', 'Tue'];
-const months = 'January February March April May June July August September October November December'.split(' ');
-const longDays = ['Wednesday', 'Thursday', 'Friday', 'Saturday', 'Sunday', 'Monday', 'Tuesday'];
 const DAY_US = 86_400_000_000;
 /** Virtual time begins on 2025-01-01, a Wednesday. */
 export const EPOCH_S = 1_735_689_600;
-
-/** Returns `Jan` for `2025-01-01T…`. */
-export const monthName = (time: string): string => months[Number(time.slice(5, 7)) - 1].slice(0, 3);
 
 const weekdayOf = (nowUs: number): number => ((Math.floor(nowUs / DAY_US) % 7) + 7) % 7;
 
 /** `Wed Jan  1 00:00:30 UTC 2025`. */
 export function dateLine(nowUs: number): string {
   const time = formatTime(nowUs);
-  return `${days[weekdayOf(nowUs)]} ${monthName(time)} ${String(Number(time.slice(8, 10))).padStart(2)} ${time.slice(11, 19)} UTC ${time.slice(0, 4)}`;
+  return `${dayName(nowUs)} ${monthName(time)} ${String(Number(time.slice(8, 10))).padStart(2)} ${time.slice(11, 19)} UTC ${time.slice(0, 4)}`;
 }
 
 /** `date`, `date +FORMAT`, `date -d DATE`, `date -Iseconds`, `date -R`. */
@@ -108,10 +103,10 @@ function partsOf(nowUs: number, isGnu: boolean): Readonly<Record<string, string>
     x: shortDate,
     X: time.slice(11, 19),
     j: String(Math.floor((nowUs - parseTime(`${time.slice(0, 4)}-01-01T00:00:00Z`)) / DAY_US) + 1).padStart(3, '0'),
-    B: months[Number(time.slice(5, 7)) - 1],
+    B: longMonthName(time),
     h: monthName(time),
-    a: days[day],
-    A: longDays[day],
+    a: dayName(nowUs),
+    A: longDayName(nowUs),
     b: monthName(time),
     u: String(((day + 2) % 7) + 1),
     w: String((day + 3) % 7),

@@ -1,3 +1,4 @@
+import { monthName } from '../../apimachinery/calendar.ts';
 import { formatTime } from '../../apimachinery/time.ts';
 import { compareStrings } from '../../apimachinery/equality.ts';
 import { notSimulatedNote } from '../../contracts/support.ts';
@@ -5,7 +6,6 @@ import { exists, isDirectory, normal } from '../shell/world.ts';
 import { nameOf } from './accounts.ts';
 import type { ToolCall } from './call.ts';
 import { human } from './bytes.ts';
-import { monthName } from './date.ts';
 import { DIRECTORY_BYTES, modeText, statusOf } from './file-mode.ts';
 import { optionsOf } from './options.ts';
 

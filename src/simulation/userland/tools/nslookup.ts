@@ -1,28 +1,17 @@
 import type { DnsAnswer, DnsRecord, ProgramMain } from '../../contracts/programs.ts';
 import type { ContainerCall } from './call.ts';
-import { bindNslookup } from './bind-nslookup.ts';
+import { bindNslookup, recordText } from './bind-nslookup.ts';
+import { plain } from './lookup.ts';
 import { oldNslookup } from './old-nslookup.ts';
 import { ask, settingsOf } from './resolver.ts';
 import { BINARY } from './packages.ts';
 import { triesOf, type Responses } from './lookup-tries.ts';
 
-const plain = (name: string): string => name.replace(/\.$/, '');
-
-function recordText({ name, type, value }: DnsRecord): string {
-  switch (type) {
-    case 'A':
-      return `Name:\t${plain(name)}\nAddress: ${value}\n`;
-    case 'CNAME':
-      return `${plain(name)}\tcanonical name = ${plain(value)}\n`;
-    case 'SRV':
-      return `${plain(name)}\tservice = ${plain(value)}\n`;
-    case 'PTR':
-      return `${plain(name)}\tname = ${plain(value)}\n`;
-  }
-}
+/** BusyBox also prints the value without its final dot. */
+const plainText = (record: DnsRecord): string => recordText({ ...record, value: plain(record.value) });
 
 const replyText = (name: string, { code, records }: DnsAnswer): string =>
-  `${code === 'NOERROR' ? records.map(recordText).join('') : `** server can't find ${plain(name)}: ${code}\n`}\n`;
+  `${code === 'NOERROR' ? records.map(plainText).join('') : `** server can't find ${plain(name)}: ${code}\n`}\n`;
 
 /** Images with the tools of BIND. */
 export const hasBindTools = (image: string): boolean =>

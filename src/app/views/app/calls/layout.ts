@@ -1,4 +1,5 @@
 // Fits linked cards into a room. It computes from left to right, and swaps the axes for top to bottom.
+import { BoundedCache, getOrInsert } from '../../../../protocol/collections.ts';
 import { clamp, flip, sum, type Point, type Rect, type Size } from '../../../kit/look/geometry.ts';
 import { arrange, isLane, LANE, settle, withLanes, type Arrangement } from './arrange.ts';
 import type { Link } from './model.ts';
@@ -22,15 +23,10 @@ const [COLUMN_GAP, MAX_COLUMN_GAP, MAX_ROW_GAP] = [52, 130, 64];
 const [STUB, TRACK, ARROW] = [8, 6, 11];
 
 const MAX_CACHED = 300;
-const cache = new Map<string, unknown>();
+const cache = new BoundedCache<string, unknown>(MAX_CACHED);
 
 /** Remembers a result by its inputs. Every redraw lays the graph out in several sizes, and the inputs seldom change. */
-function cached<T>(inputs: unknown, compute: () => T): T {
-  const id = JSON.stringify(inputs);
-  if (cache.size >= MAX_CACHED) cache.clear();
-  if (!cache.has(id)) cache.set(id, compute());
-  return cache.get(id) as T;
-}
+const cached = <T>(inputs: unknown, compute: () => T): T => getOrInsert(cache, JSON.stringify(inputs), compute) as T;
 
 const ordered = (one: Arrangement): Arrangement => cached([one.ranks, [...one.stops.keys()]], () => arrange(one));
 

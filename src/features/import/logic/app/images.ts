@@ -1,6 +1,6 @@
 import type { Container } from 'kubernetes-types/core/v1.d.ts';
 import { isKnownToLack } from '../../../../diagnosis/spec/tools.ts';
-import { normalize } from '../../../../simulation/components/containerd/image-name.ts';
+import { normalize } from '../../../../simulation/apimachinery/image-name.ts';
 import { catalogue } from '../../../../simulation/outside/registry/catalogue.ts';
 import { isOfficial } from '../../../../simulation/outside/registry/official.ts';
 import { parseReference } from '../../../../simulation/outside/registry/reference.ts';

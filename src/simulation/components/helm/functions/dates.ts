@@ -1,3 +1,4 @@
+import { longDayName, longMonthName } from '../../../apimachinery/calendar.ts';
 import { goDuration, parseGoDuration } from '../../../apimachinery/go-format.ts';
 import {
   fn,
@@ -11,9 +12,6 @@ import {
 import { EPOCH_UNIX_SECONDS, formatTime, parseTime } from '../../../apimachinery/time.ts';
 import { toInteger } from './numbers.ts';
 
-const MONTHS = 'January February March April May June July August September October November December'.split(' ');
-/** Starting with January 1, 1970. */
-const DAYS = 'Thursday Friday Saturday Sunday Monday Tuesday Wednesday'.split(' ');
 const SECOND_US = 1_000_000;
 export const GO_LAYOUT = '2006-01-02 15:04:05 -0700 MST';
 
@@ -22,7 +20,7 @@ export const unixSeconds = (us: number): number => EPOCH_UNIX_SECONDS + Math.flo
 /** Formats a virtual time in UTC, with a layout of Go's time package. */
 export function formatLayout(layout: string, us: number): string {
   const [year, month, day, hour, minute, second] = formatTime(us).split(/\D/);
-  const [January = '', Monday = ''] = [MONTHS[Number(month) - 1], DAYS.at(Math.floor(unixSeconds(us) / 86_400) % 7)];
+  const [January, Monday] = [longMonthName(formatTime(us)), longDayName(us)];
   const numbers = [month, day, Number(hour) % 12 || 12, minute, second, year.slice(2)];
   const words: Readonly<Record<string, string>> = {
     January,

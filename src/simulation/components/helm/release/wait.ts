@@ -1,3 +1,4 @@
+import { type AnyCondition, findCondition } from '../../../apimachinery/conditions.ts';
 import type { KubeObject } from '../../../apimachinery/meta.ts';
 import type { Process } from '../../../engine/index.ts';
 import type { Helm } from '../command.ts';
@@ -16,10 +17,8 @@ interface Progress {
 type Check = (object: KubeObject | undefined) => Progress | undefined;
 
 const inProgress = (message: string): Progress => ({ status: 'InProgress', message });
-const conditionOf = ({ status }: KubeObject, type: string) =>
-  (status?.conditions as readonly { type: string; status: string; reason?: string }[] | undefined)?.find(
-    (one) => one.type === type,
-  );
+const conditionOf = ({ status }: KubeObject, type: string): AnyCondition | undefined =>
+  findCondition(status?.conditions, type);
 const holds = (object: KubeObject, type: string): boolean => conditionOf(object, type)?.status === 'True';
 
 /** For each workload, the fields of its status that must reach the desired number. */

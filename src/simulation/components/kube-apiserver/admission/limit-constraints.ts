@@ -1,5 +1,5 @@
 import type { LimitRangeItem } from 'kubernetes-types/core/v1.d.ts';
-import { compareStrings } from '../../../apimachinery/equality.ts';
+import { sortedEntries } from '../../../apimachinery/equality.ts';
 import { canonicalQuantity, compareQuantities, milliValue } from '../../../apimachinery/quantity.ts';
 
 type Amounts = Readonly<Record<string, string>> | undefined;
@@ -30,9 +30,7 @@ export function claimComplaints(item: LimitRangeItem, requests: Amounts): string
 }
 
 function each(bounds: Amounts, check: (name: string, bound: string) => string | undefined): string[] {
-  return Object.entries(bounds ?? {})
-    .sort(([a], [b]) => compareStrings(a, b))
-    .flatMap(([name, bound]) => check(name, bound) ?? []);
+  return sortedEntries(bounds).flatMap(([name, bound]) => check(name, bound) ?? []);
 }
 
 function tooLittle(

@@ -1,4 +1,5 @@
-import { type JsonSchema, sortedEntries } from '../../../kinds/apiextensions/structural/schema.ts';
+import { sortedEntries } from '../../../apimachinery/equality.ts';
+import type { JsonSchema } from '../../../kinds/apiextensions/structural/schema.ts';
 
 type Json = Record<string, unknown>;
 

@@ -8,7 +8,7 @@ import type { Extension } from '../aggregator/extensions.ts';
 import { refuse } from '../non-resource.ts';
 import type { ApiServer } from '../server.ts';
 import { apiGroup, apiGroupDiscoveryList, apiGroupList, apiResourceList, apiVersions } from './documents.ts';
-import { health } from './health.ts';
+import { health, text } from './health.ts';
 import { openApiModule } from './lazy.ts';
 import { serverMetrics } from './metrics.ts';
 import { aggregatedResources, laterResources } from './unmodelled.ts';
@@ -189,11 +189,6 @@ const indented = (body: object): NonResourceResponse => ({
   code: 200,
   contentType: 'application/json',
   body: JSON.stringify(body, null, 2),
-});
-const text = (code: number, body: string): NonResourceResponse => ({
-  code,
-  contentType: 'text/plain; charset=utf-8',
-  body,
 });
 
 /** A 404 is plain text outside the API, and inside it for an unknown group. */

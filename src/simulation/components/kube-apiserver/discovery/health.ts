@@ -76,7 +76,7 @@ const ETCD_ERROR = 'internal server error: error getting data from etcd: context
 
 const needsEtcd = (check: string): boolean => check.startsWith('etcd');
 
-const text = (code: number, body: string): NonResourceResponse => ({
+export const text = (code: number, body: string): NonResourceResponse => ({
   code,
   contentType: 'text/plain; charset=utf-8',
   body,

@@ -1,4 +1,4 @@
-import { compareStrings } from '../../../apimachinery/equality.ts';
+import { sortedEntries } from '../../../apimachinery/equality.ts';
 import {
   type FieldError,
   forbidden,
@@ -86,8 +86,7 @@ function patchedText(base: KubeObject, contentType: PatchType, body: unknown, re
     if (now === old || typeof now !== 'object' || now === null) return JSON.stringify(now);
     const was = (old ?? {}) as Readonly<Record<string, unknown>>;
     if (Array.isArray(now)) return `[${now.map((item, i) => write(item, was[i])).join(',')}]`;
-    return `{${Object.entries(now)
-      .sort(([a], [b]) => compareStrings(a, b))
+    return `{${sortedEntries(now)
       .map(([key, value]) => `${JSON.stringify(key)}:${write(value, was[key])}`)
       .join(',')}}`;
   };
@@ -98,7 +97,7 @@ function patchedText(base: KubeObject, contentType: PatchType, body: unknown, re
 function goMap(value: unknown): string {
   if (Array.isArray(value)) return `[${value.map(goMap).join(' ')}]`;
   if (typeof value !== 'object' || value === null) return value === null ? '<nil>' : String(value);
-  const entries = Object.entries(value).sort(([a], [b]) => compareStrings(a, b));
+  const entries = sortedEntries(value);
   return `map[${entries.map(([key, part]) => `${key}:${goMap(part)}`).join(' ')}]`;
 }
 

@@ -11,8 +11,13 @@ import {
   type SharedInformer,
   type Workqueue,
 } from '../../../client-go/index.ts';
+import {
+  csiDrivers,
+  persistentVolumeClaims,
+  persistentVolumes,
+  volumeAttachments,
+} from '../../../client-go/resources.ts';
 import type { Process } from '../../../engine/index.ts';
-import { csiDrivers, persistentVolumeClaims, persistentVolumes, volumeAttachments } from '../api-resources.ts';
 import { CLAIM_INDEX, claimsOf } from '../claims-of-pod.ts';
 import type { ControllerContext, SyncResult } from '../context.ts';
 import { textOf } from '../failures.ts';

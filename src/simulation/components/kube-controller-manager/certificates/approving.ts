@@ -1,9 +1,9 @@
 import type { KubeObject } from '../../../apimachinery/meta.ts';
 import { isConflict, isNotFound } from '../../../apimachinery/status.ts';
 import { isFailure, type SharedInformer, type Workqueue } from '../../../client-go/index.ts';
+import { certificateSigningRequests } from '../../../client-go/resources.ts';
 import type { Process } from '../../../engine/index.ts';
 import { readRequest, type Subject } from '../../../kinds/certificates/certification-request.ts';
-import { certificateSigningRequests } from '../api-resources.ts';
 import type { ControllerContext, SyncResult } from '../context.ts';
 import { textOf } from '../failures.ts';
 import { conditionOf, type Csr, KUBELET_CLIENT } from './requests.ts';

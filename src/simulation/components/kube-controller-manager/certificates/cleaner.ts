@@ -1,7 +1,7 @@
 import { timeToUs } from '../../../apimachinery/time.ts';
 import type { SharedInformer } from '../../../client-go/index.ts';
+import { certificateSigningRequests } from '../../../client-go/resources.ts';
 import type { Process } from '../../../engine/index.ts';
-import { certificateSigningRequests } from '../api-resources.ts';
 import type { ControllerContext } from '../context.ts';
 import { conditionOf, type Csr } from './requests.ts';
 

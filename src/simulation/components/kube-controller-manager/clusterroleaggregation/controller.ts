@@ -4,8 +4,8 @@ import { selectorFromLabelSelector } from '../../../apimachinery/labels.ts';
 import type { Typed } from '../../../apimachinery/meta.ts';
 import { isConflict, isNotFound } from '../../../apimachinery/status.ts';
 import { isFailure, type SharedInformer, type Workqueue } from '../../../client-go/index.ts';
+import { clusterRoles } from '../../../client-go/resources.ts';
 import type { Process } from '../../../engine/index.ts';
-import { clusterRoles } from '../api-resources.ts';
 import type { ControllerContext, SyncResult } from '../context.ts';
 import { textOf } from '../failures.ts';
 

@@ -16,8 +16,8 @@ import {
   type SharedInformer,
   type Workqueue,
 } from '../../../client-go/index.ts';
+import { cronJobs, jobs } from '../../../client-go/resources.ts';
 import type { Process } from '../../../engine/index.ts';
-import { cronJobs, jobs } from '../api-resources.ts';
 import type { ControllerContext, SyncResult } from '../context.ts';
 import { isNamespaceTerminating, textOf } from '../failures.ts';
 import { isJobFinished, jobCondition, type JobObject } from '../job/objects.ts';

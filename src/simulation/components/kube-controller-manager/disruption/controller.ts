@@ -12,9 +12,9 @@ import {
   type SharedInformer,
   type Workqueue,
 } from '../../../client-go/index.ts';
+import { podDisruptionBudgets, statefulSets } from '../../../client-go/resources.ts';
 import type { Process } from '../../../engine/index.ts';
 import { kindByKind } from '../../../kinds/registry.ts';
-import { podDisruptionBudgets, statefulSets } from '../api-resources.ts';
 import type { ControllerContext, SyncResult } from '../context.ts';
 import { textOf } from '../failures.ts';
 import type { PodObject } from '../pod-state.ts';

@@ -12,8 +12,8 @@ import {
   type SharedInformer,
   type Workqueue,
 } from '../../../client-go/index.ts';
+import { endpoints } from '../../../client-go/resources.ts';
 import type { Process } from '../../../engine/index.ts';
-import { endpoints } from '../api-resources.ts';
 import type { ControllerContext, SyncResult } from '../context.ts';
 import { isNamespaceTerminating, textOf } from '../failures.ts';
 import { isPodFinished, isPodReady, type PodObject } from '../pod-state.ts';

@@ -9,8 +9,8 @@ import {
   type SharedInformer,
   type Workqueue,
 } from '../../../client-go/index.ts';
+import { endpoints } from '../../../client-go/resources.ts';
 import type { Process } from '../../../engine/index.ts';
-import { endpoints } from '../api-resources.ts';
 import type { ControllerContext, SyncResult } from '../context.ts';
 import type { SliceObject } from '../endpointslice/endpoint.ts';
 import { MANAGED_BY, SERVICE_NAME } from '../endpointslice/slice.ts';

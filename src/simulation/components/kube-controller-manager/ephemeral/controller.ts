@@ -1,8 +1,8 @@
 import { objectKey } from '../../../apimachinery/meta.ts';
 import { isAlreadyExists } from '../../../apimachinery/status.ts';
 import { type EventRecorder, isFailure, resources, type SharedInformer } from '../../../client-go/index.ts';
+import { persistentVolumeClaims } from '../../../client-go/resources.ts';
 import type { Process } from '../../../engine/index.ts';
-import { persistentVolumeClaims } from '../api-resources.ts';
 import { ephemeralClaimName } from '../claims-of-pod.ts';
 import type { ControllerContext, SyncResult } from '../context.ts';
 import { textOf } from '../failures.ts';

@@ -8,9 +8,9 @@ import {
   type ResourceClient,
   type SharedInformer,
 } from '../../../client-go/index.ts';
+import { controllerRevisions } from '../../../client-go/resources.ts';
 import type { Process } from '../../../engine/index.ts';
 import { type Claim, claim } from '../adoption.ts';
-import { controllerRevisions } from '../api-resources.ts';
 import type { ControllerContext } from '../context.ts';
 import { byRevision, newRevision, type RevisionObject, sameData } from './revision.ts';
 

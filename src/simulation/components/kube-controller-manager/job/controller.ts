@@ -11,9 +11,9 @@ import {
   type SharedInformer,
   type Workqueue,
 } from '../../../client-go/index.ts';
+import { jobs } from '../../../client-go/resources.ts';
 import { type Process, runAll } from '../../../engine/index.ts';
 import { claim } from '../adoption.ts';
-import { jobs } from '../api-resources.ts';
 import { slowStartBatch } from '../batch.ts';
 import type { ControllerContext, SyncResult } from '../context.ts';
 import type { ControlledPods } from '../controlled-pods.ts';

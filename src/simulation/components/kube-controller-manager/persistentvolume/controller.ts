@@ -10,14 +10,15 @@ import {
   type SharedInformer,
   type Workqueue,
 } from '../../../client-go/index.ts';
+import { persistentVolumeClaims, persistentVolumes, storageClasses } from '../../../client-go/resources.ts';
 import type { Process } from '../../../engine/index.ts';
-import { persistentVolumeClaims, persistentVolumes, storageClasses } from '../api-resources.ts';
+import { isBoundTo } from '../../../kinds/core/volume-binding.ts';
 import { CLAIM_INDEX, claimsOf } from '../claims-of-pod.ts';
 import type { ControllerContext, SyncResult } from '../context.ts';
 import { textOf } from '../failures.ts';
 import { isPodFinished, type PodObject } from '../pod-state.ts';
 import { defaultClass } from './default-class.ts';
-import { bestVolume, classOf, type ClaimObject, hasClass, isBoundTo, mismatch, type VolumeObject } from './matching.ts';
+import { bestVolume, classOf, type ClaimObject, hasClass, mismatch, type VolumeObject } from './matching.ts';
 import { fateOf } from './reclaiming.ts';
 
 const BOUND_BY_CONTROLLER = 'pv.kubernetes.io/bound-by-controller';

@@ -16,9 +16,9 @@ import {
   type SharedInformer,
   type Workqueue,
 } from '../../../client-go/index.ts';
+import { horizontalPodAutoscalers } from '../../../client-go/resources.ts';
 import type { Process } from '../../../engine/index.ts';
 import { kindByKind } from '../../../kinds/registry.ts';
-import { horizontalPodAutoscalers } from '../api-resources.ts';
 import type { ControllerContext, SyncResult } from '../context.ts';
 import { textOf } from '../failures.ts';
 import type { PodObject } from '../pod-state.ts';

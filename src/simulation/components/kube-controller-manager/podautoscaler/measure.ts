@@ -5,6 +5,7 @@ import type {
   MetricStatus,
   MetricTarget,
 } from 'kubernetes-types/autoscaling/v2.d.ts';
+import { sortedEntries } from '../../../apimachinery/equality.ts';
 import { quote } from '../../../apimachinery/go-format.ts';
 import type { Typed } from '../../../apimachinery/meta.ts';
 import { milliQuantity } from '../../../apimachinery/quantity.ts';
@@ -128,7 +129,7 @@ function elsewhere(spec: MetricSpec, namespace: string): Unknown {
 /** Go's %+v of a label selector. */
 function selectorText({ selector }: MetricIdentifier): string {
   if (!selector) return 'nil';
-  const labels = Object.entries(selector.matchLabels ?? {}).sort(([a], [b]) => (a < b ? -1 : 1));
+  const labels = sortedEntries(selector.matchLabels);
   return `&LabelSelector{MatchLabels:map[string]string{${labels.map(([key, value]) => `${key}: ${value},`).join('')}},MatchExpressions:[]LabelSelectorRequirement{},}`;
 }
 

@@ -3,7 +3,7 @@ import { parseGoDuration } from '../../../apimachinery/go-format.ts';
 import type { KubeObject } from '../../../apimachinery/meta.ts';
 import { milliValue } from '../../../apimachinery/quantity.ts';
 import { timeToUs } from '../../../apimachinery/time.ts';
-import type { Resource } from '../../../client-go/index.ts';
+import { inGroup } from '../../../client-go/resources.ts';
 import type { TolerantRules } from '../../../kinds/autoscaling/tolerance.ts';
 import { podLevelResources } from '../../../kinds/core/pod/pod-level-resources.ts';
 import type { PodObject } from '../pod-state.ts';
@@ -16,12 +16,7 @@ export interface PodMetrics extends KubeObject {
   readonly containers: readonly { readonly name: string; readonly usage: Readonly<Record<string, string>> }[];
 }
 
-export const podMetrics: Resource<PodMetrics> = {
-  group: 'metrics.k8s.io',
-  version: 'v1beta1',
-  resource: 'pods',
-  namespaced: true,
-};
+export const podMetrics = inGroup<PodMetrics>('metrics.k8s.io', 'pods', true, 'v1beta1');
 
 /**
  * Returns each pod's usage for one container or all of them, or an error message. Source: kubernetes v1.32

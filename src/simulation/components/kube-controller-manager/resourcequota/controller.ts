@@ -9,12 +9,12 @@ import {
   type SharedInformer,
   type Workqueue,
 } from '../../../client-go/index.ts';
+import { resourceQuotas } from '../../../client-go/resources.ts';
 import type { Process } from '../../../engine/index.ts';
 import { countedSpec, mayBeResized } from '../../../kinds/core/pod/resize-status.ts';
 import { evaluatorFor } from '../../../kinds/quota/evaluator.ts';
 import { isCharged } from '../../../kinds/quota/pods.ts';
 import { kinds } from '../../../kinds/registry.ts';
-import { resourceQuotas } from '../api-resources.ts';
 import type { ControllerContext, SyncResult } from '../context.ts';
 import { textOf } from '../failures.ts';
 import { counts, type QuotaObject, usageOf } from './usage.ts';

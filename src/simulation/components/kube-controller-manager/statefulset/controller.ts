@@ -9,9 +9,9 @@ import {
   type SharedInformer,
   type Workqueue,
 } from '../../../client-go/index.ts';
+import { persistentVolumeClaims, statefulSets } from '../../../client-go/resources.ts';
 import type { Process } from '../../../engine/index.ts';
 import { claim } from '../adoption.ts';
-import { persistentVolumeClaims, statefulSets } from '../api-resources.ts';
 import { runInBatches } from '../batch.ts';
 import type { ControllerContext, SyncResult } from '../context.ts';
 import type { ControlledPods } from '../controlled-pods.ts';

@@ -1,3 +1,4 @@
+import { compareStrings } from '../../../apimachinery/equality.ts';
 import { goDuration } from '../../../apimachinery/go-format.ts';
 import type { KubeObject } from '../../../apimachinery/meta.ts';
 import { milliValue, value } from '../../../apimachinery/quantity.ts';
@@ -99,15 +100,7 @@ const amounts = ({ cpu, memory }: { readonly cpu: number; readonly memory: numbe
 /** Sorts by name, or by highest usage first. */
 function sorted(rows: readonly Row[], by: string): readonly Row[] {
   const compare = (a: Row, b: Row): number =>
-    by === 'cpu'
-      ? b.cpu - a.cpu
-      : by === 'memory'
-        ? b.memory - a.memory
-        : a.name < b.name
-          ? -1
-          : a.name > b.name
-            ? 1
-            : 0;
+    by === 'cpu' ? b.cpu - a.cpu : by === 'memory' ? b.memory - a.memory : compareStrings(a.name, b.name);
   return [...rows].sort(compare);
 }
 

@@ -1,4 +1,4 @@
-import { compareStrings } from '../../../apimachinery/equality.ts';
+import { sortedEntries } from '../../../apimachinery/equality.ts';
 import type { KubeObject } from '../../../apimachinery/meta.ts';
 import { humanDuration } from '../../../apimachinery/time.ts';
 import type { Process } from '../../../engine/index.ts';
@@ -11,9 +11,7 @@ import { httpTime } from '../../../apimachinery/http-time.ts';
 
 /** `a=1,b=2`. Source: apimachinery labels, FormatLabels. */
 function oneLine(map: Readonly<Record<string, string>> | undefined): string {
-  const pairs = Object.entries(map ?? {})
-    .sort(([a], [b]) => compareStrings(a, b))
-    .map((pair) => pair.join('='));
+  const pairs = sortedEntries(map).map((pair) => pair.join('='));
   return pairs.length === 0 ? '<none>' : pairs.join(',');
 }
 

@@ -1,4 +1,4 @@
-import { compareStrings } from '../../../apimachinery/equality.ts';
+import { sortedEntries } from '../../../apimachinery/equality.ts';
 import type { KubeObject } from '../../../apimachinery/meta.ts';
 
 /** A part of an object: its fields have unknown types. */
@@ -9,7 +9,6 @@ export const goList = (list: readonly string[] | undefined): string => `[${(list
 
 /** A map of strings as `%v` prints it: map[a:b]. */
 export const goMap = (map: Readonly<Record<string, string>> | undefined): string =>
-  `map[${Object.entries(map ?? {})
-    .sort(([a], [b]) => compareStrings(a, b))
+  `map[${sortedEntries(map)
     .map(([key, value]) => `${key}:${value}`)
     .join(' ')}]`;

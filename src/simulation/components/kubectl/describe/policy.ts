@@ -1,4 +1,4 @@
-import { compareStrings } from '../../../apimachinery/equality.ts';
+import { compareStrings, sortedEntries } from '../../../apimachinery/equality.ts';
 import { selectorFromLabelSelector } from '../../../apimachinery/labels.ts';
 import type { KubeObject } from '../../../apimachinery/meta.ts';
 import type { Process } from '../../../engine/index.ts';
@@ -65,9 +65,7 @@ export function* describePriorityClass(
   lines.line(`GlobalDefault:\t${Boolean(object.globalDefault)}`);
   lines.line(`PreemptionPolicy:\t${object.preemptionPolicy}`);
   lines.line(`Description:\t${object.description ?? ''}`);
-  const annotations = Object.entries(object.metadata.annotations ?? {})
-    .sort(([a], [b]) => compareStrings(a, b))
-    .map(([key, value]) => `${key}=${value}`);
+  const annotations = sortedEntries(object.metadata.annotations).map(([key, value]) => `${key}=${value}`);
   lines.line(`Annotations:\t${annotations.join(',') || '<none>'}`);
   if (showEvents) yield* describeEvents(session, object, lines);
 }

@@ -1,4 +1,4 @@
-import { compareStrings } from '../../../apimachinery/equality.ts';
+import { compareStrings, sortedEntries } from '../../../apimachinery/equality.ts';
 import { httpTime } from '../../../apimachinery/http-time.ts';
 import { selectorFromSet } from '../../../apimachinery/labels.ts';
 import type { KubeObject } from '../../../apimachinery/meta.ts';
@@ -27,15 +27,13 @@ export function* describeConfigMap(
 ): Process<void> {
   identity(object, lines);
   lines.raw('\nData\n====\n');
-  for (const [key, value] of sorted(object.data)) lines.raw(`${key}:\n----\n${value}\n\n`);
+  for (const [key, value] of sortedEntries<string>(object.data)) lines.raw(`${key}:\n----\n${value}\n\n`);
   lines.raw('\nBinaryData\n====\n');
-  for (const [key, value] of sorted(object.binaryData)) lines.raw(`${key}: ${decodedLength(value)} bytes\n`);
+  for (const [key, value] of sortedEntries<string>(object.binaryData))
+    lines.raw(`${key}: ${decodedLength(value)} bytes\n`);
   lines.raw('\n');
   if (showEvents) yield* describeEvents(session, object, lines);
 }
-
-const sorted = (map: Readonly<Record<string, string>> | undefined): [string, string][] =>
-  Object.entries(map ?? {}).sort(([a], [b]) => compareStrings(a, b));
 
 /** Returns the decoded size of base64 text in bytes. */
 const decodedLength = (text: string): number => Math.floor((text.replace(/=+$/, '').length * 3) / 4);
@@ -44,7 +42,7 @@ const decodedLength = (text: string): number => Math.floor((text.replace(/=+$/, 
 export function* describeSecret(_session: Session, object: KubeObject, lines: Lines): Process<void> {
   identity(object, lines);
   lines.raw(`\nType:\t${object.type ?? ''}\n\nData\n====\n`);
-  for (const [key, value] of sorted(object.data))
+  for (const [key, value] of sortedEntries<string>(object.data))
     lines.raw(
       `${key}:\t${key === 'token' && object.type === 'kubernetes.io/service-account-token' ? value : `${decodedLength(value)} bytes`}\n`,
     );
@@ -189,7 +187,7 @@ function quotaTables(quotas: readonly KubeObject[], lines: Lines): void {
     lines.raw(`  Name:\t${quota.metadata.name}\n`);
     scopeLines(quota, '  ', lines);
     lines.raw('  Resource\tUsed\tHard\n  --------\t---\t---\n');
-    for (const [name, hard] of sorted(quota.status?.hard))
+    for (const [name, hard] of sortedEntries(quota.status?.hard))
       lines.at(1, `${name}\t${quota.status?.used?.[name] ?? '0'}\t${hard}`);
   }
 }
@@ -234,6 +232,6 @@ export function* describeResourceQuota(_session: Session, object: KubeObject, li
   scopeLines(object, '', lines);
   lines.line('Resource\tUsed\tHard');
   lines.line('--------\t----\t----');
-  for (const [name, hard] of sorted(object.status?.hard))
+  for (const [name, hard] of sortedEntries(object.status?.hard))
     lines.line(`${name}\t${object.status?.used?.[name] ?? '0'}\t${hard}`);
 }

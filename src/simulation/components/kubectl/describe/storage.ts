@@ -1,6 +1,6 @@
 import type { KubeObject } from '../../../apimachinery/meta.ts';
 import { isStatusFailure } from '../../../apimachinery/status.ts';
-import { compareStrings } from '../../../apimachinery/equality.ts';
+import { compareStrings, sortedEntries } from '../../../apimachinery/equality.ts';
 import type { Process } from '../../../engine/index.ts';
 import { builtIn } from '../arguments/mapping.ts';
 import type { Session } from '../session.ts';
@@ -116,8 +116,7 @@ export function* describeStorageClass(
 ): Process<void> {
   const { metadata } = object;
   const pairs = (map: Readonly<Record<string, string>> | undefined): string =>
-    Object.entries(map ?? {})
-      .sort(([a], [b]) => compareStrings(a, b))
+    sortedEntries(map)
       .map(([key, value]) => `${key}=${value}`)
       .join(',') || '<none>';
   const isDefault = metadata.annotations?.['storageclass.kubernetes.io/is-default-class'] === 'true';

@@ -1,4 +1,4 @@
-import { compareStrings } from '../../../apimachinery/equality.ts';
+import { sortedEntries } from '../../../apimachinery/equality.ts';
 import type { Data } from './go-values.ts';
 import type { Lines } from './lines.ts';
 import { plainVolumeFields } from './volume-types.ts';
@@ -102,9 +102,9 @@ const itemText = ({ fieldRef, resourceFieldRef, path }: Data): string =>
 
 function csiFields(csi: Data): readonly Field[] {
   const handle: readonly Field[] = csi.volumeHandle === undefined ? [] : [['VolumeHandle', csi.volumeHandle]];
-  const attributes = Object.entries((csi.volumeAttributes ?? {}) as Record<string, string>)
-    .sort(([a], [b]) => compareStrings(a, b))
-    .map(([key, value]) => `${key}=${value}`);
+  const attributes = sortedEntries((csi.volumeAttributes ?? {}) as Record<string, string>).map(
+    ([key, value]) => `${key}=${value}`,
+  );
   return [
     ['Type', 'CSI (a Container Storage Interface (CSI) volume source)'],
     ['Driver', csi.driver],
@@ -132,8 +132,7 @@ function claimFields({ volumeClaimTemplate }: Data): readonly Field[] {
 
 /** Formats one pair per line, with extra indentation. */
 const pairs = (map: Readonly<Record<string, string>> | undefined, between: string): string =>
-  Object.entries(map ?? {})
-    .sort(([a], [b]) => compareStrings(a, b))
+  sortedEntries(map)
     .map(([key, value]) => `    ${key}${between}${value}`)
     .join('\n    \t') || '    <none>';
 

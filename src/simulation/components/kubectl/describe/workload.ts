@@ -1,4 +1,4 @@
-import { compareStrings } from '../../../apimachinery/equality.ts';
+import { canonicalJson, compareStrings } from '../../../apimachinery/equality.ts';
 import { selectorFromLabelSelector, selectorFromSet } from '../../../apimachinery/labels.ts';
 import { controllerOf, isControlledBy, type KubeObject } from '../../../apimachinery/meta.ts';
 import { isStatusFailure } from '../../../apimachinery/status.ts';
@@ -83,17 +83,7 @@ function newReplicaSet(deployment: KubeObject, sets: readonly KubeObject[]): Kub
 function templateText({ spec }: KubeObject): string {
   const { 'pod-template-hash': hash, ...labels } = spec.template.metadata?.labels ?? {};
   void hash;
-  return JSON.stringify(canonical({ ...spec.template, metadata: { ...spec.template.metadata, labels } }));
-}
-
-function canonical(value: unknown): unknown {
-  if (Array.isArray(value)) return value.map(canonical);
-  if (value === null || typeof value !== 'object') return value;
-  return Object.fromEntries(
-    Object.entries(value)
-      .sort(([a], [b]) => compareStrings(a, b))
-      .map(([key, item]) => [key, canonical(item)]),
-  );
+  return canonicalJson({ ...spec.template, metadata: { ...spec.template.metadata, labels } });
 }
 
 function setsText(sets: readonly KubeObject[]): string {

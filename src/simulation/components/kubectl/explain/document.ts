@@ -1,3 +1,5 @@
+import { sortedEntries } from '../../../apimachinery/equality.ts';
+
 /** The parts of an OpenAPI v3 schema that `kubectl explain` uses. */
 export interface DocumentSchema {
   readonly $ref?: string;
@@ -47,5 +49,4 @@ export function schemaOfKind(
 export const valuesOf = ({ additionalProperties }: DocumentSchema): DocumentSchema | undefined =>
   typeof additionalProperties === 'object' ? additionalProperties : undefined;
 
-export const propertiesOf = ({ properties }: DocumentSchema): [string, DocumentSchema][] =>
-  Object.entries(properties ?? {}).sort(([a], [b]) => (a < b ? -1 : a > b ? 1 : 0));
+export const propertiesOf = ({ properties }: DocumentSchema): [string, DocumentSchema][] => sortedEntries(properties);

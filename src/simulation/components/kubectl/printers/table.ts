@@ -1,5 +1,5 @@
 import type { Table, TableColumnDefinition, TableRow } from '../../../apimachinery/request.ts';
-import { compareStrings } from '../../../apimachinery/equality.ts';
+import { sortedEntries } from '../../../apimachinery/equality.ts';
 import { alignRows, tableTabs } from '../tabwriter.ts';
 
 export interface TablePrintOptions {
@@ -72,7 +72,7 @@ function rowCells(
 
 /** 'a=b,c=d' by key, or '<none>'. */
 function labelText(labels: Readonly<Record<string, string>> | undefined): string {
-  const entries = Object.entries(labels ?? {}).sort(([a], [b]) => compareStrings(a, b));
+  const entries = sortedEntries(labels);
   return entries.length === 0 ? '<none>' : entries.map(([key, value]) => `${key}=${value}`).join(',');
 }
 

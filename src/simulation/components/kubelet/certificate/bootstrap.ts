@@ -2,7 +2,8 @@ import type { CertificateSigningRequest } from 'kubernetes-types/certificates/v1
 import { decodeBase64 } from '../../../apimachinery/base64.ts';
 import { ALPHABET } from '../../../apimachinery/hash.ts';
 import type { Typed } from '../../../apimachinery/meta.ts';
-import { Client, isFailure, type Resource } from '../../../client-go/index.ts';
+import { Client, isFailure } from '../../../client-go/index.ts';
+import { certificateSigningRequests } from '../../../client-go/resources.ts';
 import type { Actor, Process } from '../../../engine/index.ts';
 import { writeRequest } from '../../../kinds/certificates/certification-request.ts';
 import { machineFiles } from '../../../linux/index.ts';
@@ -10,12 +11,6 @@ import { toYaml, tryYaml } from '../../../../yaml/index.ts';
 
 type Csr = Typed<CertificateSigningRequest>;
 
-const requests: Resource<Csr> = {
-  group: 'certificates.k8s.io',
-  version: 'v1',
-  resource: 'certificatesigningrequests',
-  namespaced: false,
-};
 const BOOTSTRAP = 'etc/kubernetes/bootstrap-kubelet.conf';
 const OWN = 'etc/kubernetes/kubelet.conf';
 const CERTIFICATE = 'var/lib/kubelet/pki/kubelet-client-current.pem';
@@ -70,7 +65,7 @@ function* askFor(self: Actor, client: Client, user: string): Process<string> {
       usages: ['client auth', 'digital signature'],
     },
   } as unknown as Csr;
-  const resource = client.resource(requests);
+  const resource = client.resource(certificateSigningRequests);
   while (isFailure(yield* resource.create(request))) yield RETRY_US;
   for (;;) {
     const found = yield* resource.get('', name);

@@ -1,4 +1,5 @@
 import type { Container, ResourceRequirements } from 'kubernetes-types/core/v1.d.ts';
+import { sortedEntries } from '../../../apimachinery/equality.ts';
 import type { KubeletContext, PodObject } from '../context.ts';
 
 type Step = 'Started' | 'Completed' | 'Deferred' | 'Infeasible' | 'Error';
@@ -24,4 +25,4 @@ const summaryOf = ({ name, resources }: Container): object => ({
 });
 
 const sorted = (list: ResourceRequirements['limits']): object | undefined =>
-  list && Object.fromEntries(Object.entries(list).sort(([a], [b]) => (a < b ? -1 : 1)));
+  list && Object.fromEntries(sortedEntries(list));

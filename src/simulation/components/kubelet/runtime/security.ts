@@ -1,19 +1,15 @@
 import type { Container as ContainerSpec } from 'kubernetes-types/core/v1.d.ts';
 import type { RuntimeClass } from 'kubernetes-types/node/v1.d.ts';
 import type { Typed } from '../../../apimachinery/meta.ts';
-import { isFailure, type Resource } from '../../../client-go/index.ts';
+import { isFailure } from '../../../client-go/index.ts';
+import { inGroup } from '../../../client-go/resources.ts';
 import { type Image, isCriError } from '../../../contracts/cri.ts';
 import type { Process } from '../../../engine/index.ts';
 import { type KubeletContext, podAbout, type PodObject, podText } from '../context.ts';
 import { roleOf } from './role.ts';
 import { kubeglassNote } from '../../../contracts/support.ts';
 
-const runtimeClasses: Resource<Typed<RuntimeClass>> = {
-  group: 'node.k8s.io',
-  version: 'v1',
-  resource: 'runtimeclasses',
-  namespaced: false,
-};
+const runtimeClasses = inGroup<Typed<RuntimeClass>>('node.k8s.io', 'runtimeclasses', false);
 
 const GUESSED_USER = kubeglassNote(
   "this image's user isn't known, so root is a guess. If the real image has another user, set runAsUser to run it here.",

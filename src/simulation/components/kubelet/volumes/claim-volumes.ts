@@ -1,8 +1,9 @@
-import type { Node, PersistentVolume, PersistentVolumeClaim, Volume } from 'kubernetes-types/core/v1.d.ts';
+import type { Node, PersistentVolume, Volume } from 'kubernetes-types/core/v1.d.ts';
 import { compareStrings } from '../../../apimachinery/equality.ts';
 import type { Typed } from '../../../apimachinery/meta.ts';
 import { isNotFound } from '../../../apimachinery/status.ts';
-import { isFailure, type Resource, type SharedInformer } from '../../../client-go/index.ts';
+import { isFailure, type SharedInformer } from '../../../client-go/index.ts';
+import { persistentVolumeClaims, persistentVolumes } from '../../../client-go/resources.ts';
 import { type CsiVolume, isCsiError } from '../../../contracts/csi.ts';
 import { isNetworkFailure, type Process } from '../../../engine/index.ts';
 import { type KubeletContext, podAbout, type PodObject } from '../context.ts';
@@ -11,19 +12,6 @@ import { nfsModule } from './lazy.ts';
 import { machineDirectory, type VolumeFiles } from './machine-directories.ts';
 import { OperationBackoff } from './operation-backoff.ts';
 import { applyFsGroup } from './ownership.ts';
-
-const claims: Resource<Typed<PersistentVolumeClaim>> = {
-  group: '',
-  version: 'v1',
-  resource: 'persistentvolumeclaims',
-  namespaced: true,
-};
-const volumes: Resource<Typed<PersistentVolume>> = {
-  group: '',
-  version: 'v1',
-  resource: 'persistentvolumes',
-  namespaced: false,
-};
 
 /** How long a sync waits for a pod's volumes. Source: kubernetes v1.32 pkg/kubelet/volumemanager/volume_manager.go, podAttachAndMountTimeout. */
 const WAIT_US = 123_000_000;
@@ -148,13 +136,13 @@ export class ClaimVolumes {
     const { client } = this.context;
     const { namespace, name: podName } = pod.metadata;
     const name = volume.persistentVolumeClaim?.claimName ?? `${podName}-${volume.name}`;
-    const claim = yield* client.resource(claims).get(namespace!, name);
+    const claim = yield* client.resource(persistentVolumeClaims).get(namespace!, name);
     if (isFailure(claim))
       return `error processing PVC ${namespace}/${name}: failed to fetch PVC from API server: ${claim.message}`;
     if (claim.metadata.deletionTimestamp) return `error processing PVC ${namespace}/${name}: PVC is being deleted`;
     if (claim.status?.phase !== 'Bound' || !claim.spec?.volumeName)
       return `error processing PVC ${namespace}/${name}: PVC is not bound`;
-    const found = yield* client.resource(volumes).get('', claim.spec.volumeName);
+    const found = yield* client.resource(persistentVolumes).get('', claim.spec.volumeName);
     if (isFailure(found))
       return `error processing PVC ${namespace}/${name}: failed to fetch PV ${claim.spec.volumeName} from API server: ${isNotFound(found) ? found.message : 'timed out waiting for the condition'}`;
     const { csi } = found.spec!;

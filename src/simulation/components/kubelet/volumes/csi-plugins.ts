@@ -1,23 +1,12 @@
-import type { CSIDriver, CSINode } from 'kubernetes-types/storage/v1.d.ts';
+import type { CSINode } from 'kubernetes-types/storage/v1.d.ts';
 import type { Typed } from '../../../apimachinery/meta.ts';
 import { isAlreadyExists } from '../../../apimachinery/status.ts';
-import { isFailure, type Resource } from '../../../client-go/index.ts';
+import { isFailure } from '../../../client-go/index.ts';
+import { csiDrivers, csiNodes } from '../../../client-go/resources.ts';
 import type { CsiError, CsiNodeCall, CsiNodeInfo, CsiVolume } from '../../../contracts/csi.ts';
 import { isNetworkFailure, type NetworkFailure, type Process } from '../../../engine/index.ts';
 import type { KubeletContext } from '../context.ts';
 
-const csiNodes: Resource<Typed<CSINode>> = {
-  group: 'storage.k8s.io',
-  version: 'v1',
-  resource: 'csinodes',
-  namespaced: false,
-};
-const csiDrivers: Resource<Typed<CSIDriver>> = {
-  group: 'storage.k8s.io',
-  version: 'v1',
-  resource: 'csidrivers',
-  namespaced: false,
-};
 const RETRY_US = 2_000_000;
 
 /**

@@ -1,5 +1,6 @@
 import { memoized } from '../../../../protocol/collections.ts';
-import { additionalSchema, isMap, type Json, type JsonSchema, propertyOf, sortedEntries } from './schema.ts';
+import { sortedEntries } from '../../../apimachinery/equality.ts';
+import { additionalSchema, isMap, type Json, type JsonSchema, propertyOf } from './schema.ts';
 
 /** Whether the schema has a default at any depth. */
 export const hasDefaults: (schema: JsonSchema) => boolean = memoized(findDefault);

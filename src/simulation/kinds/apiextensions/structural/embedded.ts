@@ -1,8 +1,9 @@
 import { memoized } from '../../../../protocol/collections.ts';
+import { sortedEntries } from '../../../apimachinery/equality.ts';
 import { type FieldError, path, required } from '../../../apimachinery/field.ts';
 import type { ObjectMeta } from '../../../apimachinery/meta.ts';
 import { nameIsDNSSubdomain, validateObjectMeta } from '../../../apimachinery/object-meta.ts';
-import { isMap, type JsonSchema, sortedEntries, valueSchema } from './schema.ts';
+import { isMap, type JsonSchema, valueSchema } from './schema.ts';
 
 const hasEmbedded = memoized((schema: JsonSchema): boolean => {
   const { additionalProperties: additional } = schema;

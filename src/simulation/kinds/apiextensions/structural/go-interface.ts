@@ -1,5 +1,6 @@
+import { sortedEntries } from '../../../apimachinery/equality.ts';
 import { GoText, quote } from '../../../apimachinery/go-format.ts';
-import { isMap, sortedEntries } from './schema.ts';
+import { isMap } from './schema.ts';
 
 /** How Go prints decoded JSON in an error: plain values as they are, lists and maps with %#v. */
 export function goInterface(value: unknown): unknown {

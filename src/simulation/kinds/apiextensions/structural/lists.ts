@@ -1,8 +1,8 @@
 import { memoized } from '../../../../protocol/collections.ts';
-import { canonicalJson } from '../../../apimachinery/equality.ts';
+import { canonicalJson, sortedEntries } from '../../../apimachinery/equality.ts';
 import { duplicate, type FieldError } from '../../../apimachinery/field.ts';
 import { goInterface } from './go-interface.ts';
-import { isMap, type Json, type JsonSchema, sortedEntries, valueSchema } from './schema.ts';
+import { isMap, type Json, type JsonSchema, valueSchema } from './schema.ts';
 
 /** Whether the schema contains a list whose items must be unique. */
 const hasUniqueLists = memoized((schema: JsonSchema): boolean => {

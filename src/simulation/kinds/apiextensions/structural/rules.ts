@@ -1,12 +1,12 @@
 import { getOrInsert, memoized } from '../../../../protocol/collections.ts';
-import { deepEqual } from '../../../apimachinery/equality.ts';
+import { deepEqual, sortedEntries } from '../../../apimachinery/equality.ts';
 import { duplicate, type FieldError, forbidden, invalid, required } from '../../../apimachinery/field.ts';
 import type { CelEnvironment } from '../../cel/environment.ts';
 import { celModule } from '../../cel/lazy.ts';
 import { type CelError, type CelProgram, isCelError } from '../../cel/program.ts';
 import { type Shape, shapeOf } from '../../cel/shape.ts';
 import { correlatedItem } from './correlate.ts';
-import { additionalSchema, isMap, type JsonSchema, propertyOf, sortedEntries, type ValidationRule } from './schema.ts';
+import { additionalSchema, isMap, type JsonSchema, propertyOf, type ValidationRule } from './schema.ts';
 
 /** Whether the schema has a validation rule at any depth. */
 const hasRules = memoized((schema: JsonSchema): boolean => {

@@ -71,6 +71,3 @@ export function valueSchema(schema: JsonSchema, key: string): JsonSchema | undef
 export function propertyOf({ properties }: JsonSchema, key: string): JsonSchema | undefined {
   return properties !== undefined && Object.hasOwn(properties, key) ? properties[key] : undefined;
 }
-
-export const sortedEntries = <T>(map: Readonly<Record<string, T>> | undefined): [string, T][] =>
-  Object.entries(map ?? {}).sort(([a], [b]) => (a < b ? -1 : a > b ? 1 : 0));

@@ -1,7 +1,7 @@
 import { regexpModule } from '../../../apimachinery/regexp/lazy.ts';
-import { deepEqual } from '../../../apimachinery/equality.ts';
+import { deepEqual, sortedEntries } from '../../../apimachinery/equality.ts';
 import { errorText, type FieldError, forbidden, invalid, type Path, required } from '../../../apimachinery/field.ts';
-import { additionalSchema, type JsonSchema, sortedEntries } from './schema.ts';
+import { additionalSchema, type JsonSchema } from './schema.ts';
 
 type Level = 'root' | 'item' | 'field';
 

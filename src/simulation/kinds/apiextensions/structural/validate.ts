@@ -1,5 +1,5 @@
 import { regexpModule } from '../../../apimachinery/regexp/lazy.ts';
-import { deepEqual } from '../../../apimachinery/equality.ts';
+import { deepEqual, sortedEntries } from '../../../apimachinery/equality.ts';
 import {
   type FieldError,
   invalid,
@@ -12,7 +12,7 @@ import {
 import { hasFormat } from './formats.ts';
 import { goInterface } from './go-interface.ts';
 import { correlatedItem } from './correlate.ts';
-import { additionalSchema, isMap, type Json, type JsonSchema, propertyOf, sortedEntries } from './schema.ts';
+import { additionalSchema, isMap, type Json, type JsonSchema, propertyOf } from './schema.ts';
 
 type Errors = FieldError[];
 

@@ -1,10 +1,7 @@
 import type { Node, NodeCondition } from 'kubernetes-types/core/v1.d.ts';
+import { findCondition } from '../../../apimachinery/conditions.ts';
 
-export function nodeCondition(node: Node, type: string): NodeCondition | undefined {
-  const conditions = node.status?.conditions;
-  if (!conditions) return undefined;
-  for (const condition of conditions) if (condition.type === type) return condition;
-  return undefined;
-}
+export const nodeCondition = (node: Node, type: string): NodeCondition | undefined =>
+  findCondition(node.status?.conditions, type);
 
 export const isNodeReady = (node: Node): boolean => nodeCondition(node, 'Ready')?.status === 'True';

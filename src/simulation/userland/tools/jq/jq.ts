@@ -1,5 +1,5 @@
 import type { Value } from '@gabrielbryk/jq-ts';
-import { compareStrings } from '../../../apimachinery/equality.ts';
+import { sortedEntries } from '../../../apimachinery/equality.ts';
 import { EPOCH_UNIX_SECONDS } from '../../../apimachinery/time.ts';
 import type { Process } from '../../../engine/index.ts';
 import { readAll, withoutEnd } from '../../shell/streams.ts';
@@ -129,7 +129,7 @@ function formatValues(values: readonly Value[], { flags, indent }: JqArguments):
     characters += key.length + (typeof value === 'string' ? value.length : 0) + 32;
     if (characters > MAX_OUTPUT_CHARACTERS) throw new RangeError('too much output');
     if (!flags.has('S') || typeof value !== 'object' || value === null || Array.isArray(value)) return value;
-    return Object.fromEntries(Object.entries(value).sort(([a], [b]) => compareStrings(a, b)));
+    return Object.fromEntries(sortedEntries(value));
   };
   const format = (value: Value): string => {
     const json = JSON.stringify(value, visit, flags.has('c') ? '' : indent);

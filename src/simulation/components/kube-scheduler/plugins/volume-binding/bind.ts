@@ -1,6 +1,7 @@
-import type { PersistentVolume, PersistentVolumeClaim } from 'kubernetes-types/core/v1.d.ts';
+import type { PersistentVolumeClaim } from 'kubernetes-types/core/v1.d.ts';
 import type { Typed } from '../../../../apimachinery/meta.ts';
-import { type Client, isFailure, type Resource } from '../../../../client-go/index.ts';
+import { type Client, isFailure } from '../../../../client-go/index.ts';
+import { persistentVolumeClaims, persistentVolumes } from '../../../../client-go/resources.ts';
 import type { Process } from '../../../../engine/index.ts';
 import type { Handle } from '../../framework/interface.ts';
 import { errorStatus, type Status } from '../../framework/status.ts';
@@ -10,19 +11,6 @@ import { type NodeBindings, SELECTED_NODE } from './binder.ts';
 const NAME = 'VolumeBinding';
 const BIND_TIMEOUT_US = 600_000_000;
 const POLL_US = 1_000_000;
-
-const volumeResource: Resource<Typed<PersistentVolume>> = {
-  group: '',
-  version: 'v1',
-  resource: 'persistentvolumes',
-  namespaced: false,
-};
-const claimResource: Resource<Typed<PersistentVolumeClaim>> = {
-  group: '',
-  version: 'v1',
-  resource: 'persistentvolumeclaims',
-  namespaced: true,
-};
 
 /** For each PVC, the resource version at which its selected-node annotation was written. */
 export type Choices = ReadonlyMap<string, number>;
@@ -42,14 +30,14 @@ export function* bindAll(
     const claimRef = { apiVersion: 'v1', kind: 'PersistentVolumeClaim', namespace, name, uid, resourceVersion };
     const annotations = { ...volume.metadata.annotations, 'pv.kubernetes.io/bound-by-controller': 'yes' };
     const reply = yield* client
-      .resource(volumeResource)
+      .resource(persistentVolumes)
       .update({ ...volume, metadata: { ...volume.metadata, annotations }, spec: { ...volume.spec, claimRef } });
     if (isFailure(reply)) return errorStatus(NAME, reply.message ?? 'the API server did not answer');
   }
   for (const { metadata } of provisions) {
     const patch = { metadata: { annotations: { [SELECTED_NODE]: node } } };
     const reply = yield* client
-      .resource(claimResource)
+      .resource(persistentVolumeClaims)
       .patch(metadata.namespace!, metadata.name!, 'application/merge-patch+json', patch);
     if (isFailure(reply)) return errorStatus(NAME, reply.message ?? 'the API server did not answer');
     choices.set(metadata.name!, Number(reply.metadata.resourceVersion));

@@ -4,20 +4,13 @@ import { selectorFromLabelSelector } from '../../../../apimachinery/labels.ts';
 import type { Typed } from '../../../../apimachinery/meta.ts';
 import { value } from '../../../../apimachinery/quantity.ts';
 import { matchesNodeSelector } from '../../../../kinds/core/node/affinity.ts';
+import { isBoundTo } from '../../../../kinds/core/volume-binding.ts';
 import { isSet } from '../../framework/pod-info.ts';
 import { classOf } from '../volume-claims.ts';
 
 /** Whether the volume can be used on the node. Source: kubernetes v1.32 component-helpers storage/volume, CheckNodeAffinity. */
 export const isReachable = (volume: PersistentVolume, node: Node): boolean =>
   matchesNodeSelector(volume.spec?.nodeAffinity?.required, node);
-
-/** Source: as above, IsVolumeBoundToClaim. */
-function isBoundTo(volume: PersistentVolume, claim: Typed<PersistentVolumeClaim>): boolean {
-  const reference = volume.spec?.claimRef;
-  if (!reference || reference.name !== claim.metadata.name || reference.namespace !== claim.metadata.namespace)
-    return false;
-  return !reference.uid || reference.uid === claim.metadata.uid;
-}
 
 /**
  * Returns the volume reserved for the claim, or else the smallest volume of its class that satisfies it on the node.
