@@ -184,8 +184,8 @@ function readText(content: string): ReadHandIn[] {
   const distinct = [...new Set(codes)];
   if (distinct.length > MAX_LINKS) return failure('tooLarge');
   return distinct.flatMap((code, index) => {
-    // With an extra word, the length may be one that base64 doesn't allow.
-    const padded = code.length % 4 === 1 ? `${code}A` : code;
+    // With an extra word, the last group of four digits may be one that base64 doesn't allow.
+    const padded = code.padEnd(Math.ceil(code.length / 4) * 4, 'A');
     const json = unpackText(padded, Math.min(MAX_HAND_IN_BYTES, MAX_LINKED_BYTES / distinct.length));
     const reads = json === undefined ? failure('damaged') : readJson(json);
     return distinct.length > 1 ? reads.map((read) => ({ ...read, link: index + 1 })) : reads;
