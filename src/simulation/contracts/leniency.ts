@@ -100,6 +100,8 @@ export const removedInRevision = {
   /** Archives are read despite damage, and `base64` and the digests take all binary data for text. */
   skipsInputChecks: 7,
 
+  /** An exec lifecycle hook fails after 2 minutes, so a pod whose hook never ends can still be deleted. */
+  timesOutHooks: 8,
   /**
    * A database stops at any error in an init script, and ignores variables such as `POSTGRES_PASSWORD_FILE`. PostgreSQL
    * runs a file as one transaction, `psql` ignores a script's transactions, and Redis keeps single quotes in a value.

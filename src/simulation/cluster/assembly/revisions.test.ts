@@ -246,6 +246,15 @@ const examples: Readonly<Record<string, Example>> = {
     line: 'echo "[$(kubectl exec own -- wget -qO- localhost 2>&1)]"',
     works: '[own 1 on own]',
   },
+  timesOutHooks: {
+    on: 'latest',
+    setup: pod(
+      'hooked',
+      'containers: [{name: c, image: nginx, lifecycle: {postStart: {exec: {command: [sleep, 1d]}}}}]',
+    ),
+    line: 'sleep 45; kubectl get events --field-selector reason=FailedPostStartHook',
+    works: 'pod/hooked',
+  },
   misreadsInitScripts: {
     on: 'latest',
     setup: `kubectl create cm init --from-literal=a.sql='CREATE EXTENSION citext;'; ${pod('seeded', `containers: [{${postgres}, ${mount('/docker-entrypoint-initdb.d')}}], volumes: [{name: d, configMap: {name: init}}]`)}`,

@@ -112,7 +112,7 @@ export class HookRunner {
     const reply = yield* this.context.cri.call<ExecResult>(
       { method: 'ExecSync', containerId: container.id, command, timeoutSeconds: 0 },
       podAbout(pod),
-      Infinity,
+      this.context.self.engine.leniency.timesOutHooks ? undefined : Infinity,
     );
     if (!isCriError(reply) && reply.exitCode === 0) return undefined;
     const output = isCriError(reply) || reply.output === '' ? '' : `${reply.output}\n`;
