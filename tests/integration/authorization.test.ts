@@ -610,15 +610,16 @@ describe('roles made up of others', () => {
 });
 
 describe('the books of the server', () => {
-  test('a write carries who asked and what allowed it', () => {
-    const response = world.ask({
+  test('a write records who asked and what allowed it', () => {
+    world.ask({
       verb: 'create',
       resource: 'configmaps',
       body: { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'told', namespace: 'default' } },
       credential: { impersonate: { user: 'editer' } },
     });
-    expect(response.stations?.slice(0, 2)).toMatchObject([
-      { name: 'authentication', user: 'editer', groups: ['system:authenticated'], impersonatedBy: 'kubernetes-admin' },
+    const records = AuditLog.of(world.cluster.assembly.apiserver.machine).since(0);
+    expect(records.find(({ about }) => about === 'configmaps/default/told')?.stations?.slice(0, 2)).toMatchObject([
+      { name: 'authentication', user: 'editer' },
       {
         name: 'authorization',
         decision: 'allow',

@@ -142,7 +142,10 @@ describe('kube-apiserver: create and get', () => {
     expect(metadata.resourceVersion).toBe(String(kv.modRevision));
     expect(created.body).toMatchObject(kv.value as KubeObject);
     expect(get('configmaps', 'one')).toBe(created.body);
-    expect(created.stations?.map(({ name }) => name)).toEqual([
+    const [record] = AuditLog.of(machine)
+      .since(0)
+      .filter(({ about, verb }) => verb === 'create' && about === 'configmaps/default/one');
+    expect(record!.stations?.map(({ name }) => name)).toEqual([
       'authentication',
       'authorization',
       'admission',

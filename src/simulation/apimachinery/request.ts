@@ -108,8 +108,6 @@ export interface ApiResponse<T = KubeObject> {
   readonly code: number;
   readonly body: T | Status;
   readonly warnings?: readonly string[];
-  /** For a write, the processing stages inside the server and the time at which each one finished. */
-  readonly stations?: readonly { readonly name: string; readonly atUs: number }[];
 }
 
 export type WatchEventType = 'ADDED' | 'MODIFIED' | 'DELETED' | 'BOOKMARK' | 'ERROR';

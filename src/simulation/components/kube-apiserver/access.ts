@@ -74,7 +74,7 @@ export class Access implements Authorizer {
     if (credential === undefined) return this.certificates.user(user);
     const shown = this.shown(user, credential);
     if (isStatusFailure(shown) || credential.impersonate === undefined) return shown;
-    return refuseImpersonation(shown, credential.impersonate, this) ?? this.disguise(shown, credential);
+    return refuseImpersonation(shown, credential.impersonate, this) ?? this.disguise(credential);
   }
 
   authorize(attributes: Attributes): AccessVerdict {
@@ -94,9 +94,8 @@ export class Access implements Authorizer {
     return groups === undefined ? this.certificates.user(user) : this.certificates.stranger(user, groups);
   }
 
-  private disguise(by: UserInfo, { impersonate }: Credential): UserInfo {
-    const key = JSON.stringify([by.name, impersonate]);
-    return getOrInsert(this.disguises, key, () => impersonated(by, impersonate!));
+  private disguise({ impersonate }: Credential): UserInfo {
+    return getOrInsert(this.disguises, JSON.stringify(impersonate), () => impersonated(impersonate!));
   }
 }
 

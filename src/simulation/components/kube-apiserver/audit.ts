@@ -67,24 +67,6 @@ export class AuditRecord {
     return this.who.name;
   }
 
-  get groups(): readonly string[] {
-    return this.who.groups;
-  }
-
-  /** The user who impersonated `user`, if any. */
-  get impersonatedBy(): string | undefined {
-    return this.who.impersonatedBy;
-  }
-
-  /** Why the request was authorized, such as `RBAC: allowed by RoleBinding …`. Undefined if it wasn't. */
-  get reason(): string | undefined {
-    return this.verdict?.reason;
-  }
-
-  get userAgent(): string {
-    return this.request.userAgent;
-  }
-
   get latencyUs(): number {
     return this.atUs - this.startUs;
   }

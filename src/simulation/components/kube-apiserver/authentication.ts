@@ -6,8 +6,6 @@ export interface UserInfo {
   readonly extra?: Readonly<Record<string, readonly string[]>>;
   /** True if the user isn't a cluster component: it used a token, impersonation or its own certificate. */
   readonly outside?: boolean;
-  /** The impersonating user, if any. */
-  readonly impersonatedBy?: string;
 }
 
 export const ANONYMOUS = 'system:anonymous';

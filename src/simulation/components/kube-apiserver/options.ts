@@ -40,8 +40,6 @@ export interface KubeApiserverOptions {
   /** Without it, the cluster's own certificates never expire. */
   readonly checkCertificates?: CertificateCheck;
   readonly inFlight?: InFlightLimits;
-  /** Whether responses to writes include the time at which each stage finished. Defaults to true. */
-  readonly recordStations?: boolean;
   /** The kinds to serve. Default: all of `kinds/registry.ts`. */
   readonly kinds?: readonly Kind[];
   /** The API groups that other servers handle. */

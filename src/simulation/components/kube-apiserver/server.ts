@@ -32,7 +32,7 @@ import { ServiceAllocator } from './registry/service-allocator.ts';
 import { attributesOf, authorizeRequest } from './request-attributes.ts';
 import { RecentRequests, type RequestProgress } from './request-report.ts';
 import { inVersion, respond, Scope } from './scope.ts';
-import { Passage, type Station } from './stations.ts';
+import { Passage } from './stations.ts';
 import { EtcdClient } from './storage/etcd-client.ts';
 import { EtcdClusterClient } from './storage/etcd-cluster-client.ts';
 import { LeaseManager } from './storage/event-leases.ts';
@@ -250,9 +250,7 @@ export class ApiServer {
     const given = scope?.warnings ?? [];
     // Retries repeat their warnings, so remove duplicates.
     const warnings = given.length > 1 ? [...new Set(given)] : given;
-    if (committedUs === undefined && warnings.length === 0) return response;
-    const stations = committedUs === undefined || this.options.recordStations === false ? undefined : record;
-    return new Answer(response.code, response.body, warnings.length === 0 ? undefined : warnings, stations);
+    return warnings.length === 0 ? response : { code: response.code, body: response.body, warnings };
   }
 
   /** Records an explanation when a person's request is rejected. */
@@ -334,23 +332,4 @@ function strategyContext(clock: Clock, randomInt: (bound: number) => number, rel
     randomInt,
     release,
   };
-}
-
-/** A response whose stage timings are computed on demand. */
-class Answer implements ApiResponse<unknown> {
-  readonly code: number;
-  readonly body: unknown;
-  readonly warnings: readonly string[] | undefined;
-  private readonly record: AuditRecord | undefined;
-
-  constructor(code: number, body: unknown, warnings: readonly string[] | undefined, record: AuditRecord | undefined) {
-    this.code = code;
-    this.body = body;
-    this.warnings = warnings;
-    this.record = record;
-  }
-
-  get stations(): readonly Station[] | undefined {
-    return this.record?.stations;
-  }
 }

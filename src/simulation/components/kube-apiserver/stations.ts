@@ -8,8 +8,6 @@ export interface Station {
   readonly atUs: number;
   /** The authentication stage records the user. The authorization stage records the decision and its reason. */
   readonly user?: string;
-  readonly groups?: readonly string[];
-  readonly impersonatedBy?: string;
   readonly decision?: AccessVerdict['decision'];
   readonly reason?: string;
 }
@@ -54,23 +52,12 @@ export class Passage {
   }
 
   /** Returns the stages of a write that arrived at `startUs` and was committed at `committedUs`. */
-  ofWrite(
-    startUs: number,
-    committedUs: number,
-    { name, groups, impersonatedBy }: UserInfo,
-    verdict: AccessVerdict | undefined,
-  ): Station[] {
+  ofWrite(startUs: number, committedUs: number, { name }: UserInfo, verdict: AccessVerdict | undefined): Station[] {
     const authentication = startUs + this.authenticationUs;
     const authorization = authentication + this.authorizationUs;
     const admission = authorization + this.admissionUs;
     return [
-      {
-        name: 'authentication',
-        atUs: authentication,
-        user: name,
-        groups,
-        ...(impersonatedBy === undefined ? {} : { impersonatedBy }),
-      },
+      { name: 'authentication', atUs: authentication, user: name },
       {
         name: 'authorization',
         atUs: authorization,

@@ -47,7 +47,7 @@ export function refuseImpersonation(by: UserInfo, whom: Impersonation, authorize
 }
 
 /** Returns the effective user of an impersonated request. Source: the same file, WithImpersonation. */
-export function impersonated(by: UserInfo, { user, uid, groups = [], extra }: Impersonation): UserInfo {
+export function impersonated({ user, uid, groups = [], extra }: Impersonation): UserInfo {
   const account = serviceAccountOf(user);
   const given = groups.length === 0 && account !== undefined ? serviceAccountGroups(account.namespace) : groups;
   const implied = user === ANONYMOUS ? UNAUTHENTICATED : AUTHENTICATED;
@@ -58,6 +58,5 @@ export function impersonated(by: UserInfo, { user, uid, groups = [], extra }: Im
     groups: Object.freeze(settled ? [...given] : [...given, implied]),
     ...(extra ? { extra } : {}),
     outside: true,
-    impersonatedBy: by.name,
   });
 }

@@ -14,25 +14,17 @@ export class CacheWatcher {
   private held: CacheEvent[] | null = [];
   readonly stream: Stream;
   readonly selection: Selection;
-  readonly bookmarks: boolean;
   /** Events up to this revision aren't sent, because the client has seen them or asked to start later. */
   after = 0;
   private readonly resource: string;
   private readonly methods: Readonly<Record<WatchEvent['type'], string>>;
   private readonly present: Present | undefined;
 
-  constructor(
-    stream: Stream,
-    selection: Selection,
-    resource: string,
-    bookmarks: boolean,
-    present: Present | undefined,
-  ) {
+  constructor(stream: Stream, selection: Selection, resource: string, present: Present | undefined) {
     this.stream = stream;
     this.selection = selection;
     this.resource = resource;
     this.methods = methodsOf(resource);
-    this.bookmarks = bookmarks;
     this.present = present;
   }
 

@@ -87,13 +87,7 @@ function refuse(server: ApiServer, stream: Stream, status: Status): void {
 function open(server: ApiServer, scope: Scope, stream: Stream, selection: Selection, beginning: Beginning): void {
   const { watchers } = scope.resource.cacher;
   const bookmarks = scope.query.allowWatchBookmarks === true;
-  const watcher = new CacheWatcher(
-    stream,
-    selection,
-    scope.resource.kind.resource,
-    bookmarks,
-    presentFor(server, scope),
-  );
+  const watcher = new CacheWatcher(stream, selection, scope.resource.kind.resource, presentFor(server, scope));
   watcher.after = beginning.after;
   watchers.add(watcher);
   stream.onClosed = () => {
