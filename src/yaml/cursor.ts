@@ -61,10 +61,10 @@ export class Cursor {
   }
 
   /** Whether a line starts here with `---` or `...`, followed by whitespace or the end. */
-  atDocumentMark(mark?: '---' | '...'): boolean {
+  atDocumentMark(): boolean {
     if (this.column !== 0) return false;
     const here = this.text.slice(this.offset, this.offset + 3);
-    return (mark === undefined ? here === '---' || here === '...' : here === mark) && isGap(this.code(3));
+    return (here === '---' || here === '...') && isGap(this.code(3));
   }
 
   /** `context` is the offset at which the invalid construct starts. */

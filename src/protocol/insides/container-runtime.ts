@@ -19,8 +19,6 @@ export interface ContainerInspection {
   readonly image: string;
   readonly state: ContainerState;
   readonly attempt: number;
-  /** Kubeglass doesn't recognize its image, and guesses what it does. */
-  readonly isUnknownImage?: true;
   /** Set for a running container outside kube-system that has variables or volumes. */
   readonly contents?: ContainerContents;
 }

@@ -46,9 +46,7 @@ export interface SchedulingDecision {
 /** A pod in the scheduling queue. */
 export interface QueuedPodInspection {
   readonly pod: string;
-  readonly priority: number;
   readonly attempts: number;
-  readonly queuedUs: number;
   /** When its back-off ends; 0 outside the back-off queue. */
   readonly backoffEndsUs: number;
   readonly unschedulablePlugins: readonly string[];

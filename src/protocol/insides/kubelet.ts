@@ -2,7 +2,7 @@ export type PodWorkerState = 'sync' | 'terminating' | 'terminated' | 'finished';
 export type ProbeResult = 'success' | 'failure' | 'unknown';
 export type ProbeType = 'liveness' | 'readiness' | 'startup';
 
-/** A kubelet's internal state, for the inspector. The list holds at most 128 pods. */
+/** A kubelet's internal state, for the inspector. */
 export interface KubeletInspection {
   readonly pods: number;
   readonly workers: Readonly<Record<PodWorkerState, number>>;
@@ -13,7 +13,6 @@ export interface KubeletInspection {
   /** Why the node is not ready, or ''. */
   readonly problem: string;
   readonly runtime: string;
-  readonly list: readonly { readonly pod: string; readonly state: PodWorkerState; readonly phase: string }[];
   /** The files in the static pod directory, as the kubelet last read them. */
   readonly manifests: readonly ManifestInspection[];
   /** The latest calls that start or stop one pod, oldest first. A pod with a call in progress takes precedence. */

@@ -41,8 +41,7 @@ interface ResizeSummary {
 export interface NodeSummary {
   /** The STATUS column of `kubectl get nodes`: `Ready`, `NotReady,SchedulingDisabled`. */
   readonly status: string;
-  /** The node's total resources. `allocatable` is the part that is available to Pods. */
-  readonly capacity: Amounts;
+  /** The part of the node's resources that is available to Pods. */
   readonly allocatable: Amounts;
 }
 

@@ -309,14 +309,8 @@ export class ResourceClient<T extends KubeObject> {
   }
 
   /** Creates at a subresource, such as `binding` or `eviction`. */
-  createAt(
-    namespace: string,
-    name: string,
-    subresource: string,
-    body: unknown,
-    options?: RequestOptions,
-  ): Process<KubeObject | Status> {
-    return this.ask<KubeObject>('create', namespace, name, subresource, undefined, body, options);
+  createAt(namespace: string, name: string, subresource: string, body: unknown): Process<KubeObject | Status> {
+    return this.ask<KubeObject>('create', namespace, name, subresource, undefined, body, undefined);
   }
 
   private ask<R>(

@@ -82,7 +82,7 @@ describe('a work queue', () => {
   });
 
   it('slows down when very many keys fail', () => {
-    const { engine, queue } = world({ qps: 10, burst: 100 });
+    const { engine, queue } = world();
     for (let i = 0; i < 120; i++) queue.addRateLimited(`key-${i}`);
     const waits = [...queue.delayed.values()];
     expect(waits.slice(0, 100).every((wait) => wait === 5_000)).toBe(true);

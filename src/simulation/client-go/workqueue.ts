@@ -7,9 +7,6 @@ export interface RateLimiterOptions {
    */
   readonly baseDelayUs?: number;
   readonly maxDelayUs?: number;
-  /** The rate limit across all items. Defaults to 10 per second with a burst of 100. */
-  readonly qps?: number;
-  readonly burst?: number;
 }
 
 /**
@@ -24,6 +21,7 @@ export class Workqueue {
   private readonly failures = new Map<string, number>();
   private readonly waiting = new Map<string, number>();
   private readonly bell = new Signal();
+  /** The rate limit across all items: 10 per second, with a burst of 100. */
   private readonly bucket: TokenBucket;
   readonly name: string;
   private readonly actor: Actor;
@@ -35,7 +33,7 @@ export class Workqueue {
     this.name = name;
     this.baseDelayUs = options.baseDelayUs ?? 5_000;
     this.maxDelayUs = options.maxDelayUs ?? 1_000_000_000;
-    this.bucket = new TokenBucket(actor.engine, options.qps ?? 10, options.burst ?? 100);
+    this.bucket = new TokenBucket(actor.engine, 10, 100);
   }
 
   /** The number of keys waiting for a worker. */

@@ -29,8 +29,6 @@ export interface ImageManifest {
   readonly digest: string;
   readonly sizeBytes: number;
   readonly layers: readonly { readonly digest: string; readonly sizeBytes: number }[];
-  /** How long a container of this image takes from start to running its program. */
-  readonly startUpUs: number;
   /** The image's user, as a number or a name. Defaults to root. */
   readonly user?: string;
   /** Set if root is only a guess, because the registry doesn't list the image. */

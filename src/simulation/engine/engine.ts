@@ -98,12 +98,6 @@ export class Engine {
     return this.enqueue(this.nowUs + delayUs, new Callback(callback));
   }
 
-  /** The time of the next event, or Infinity if the queue is empty. */
-  get nextAtUs(): number {
-    const entry = this.queue.peek();
-    return entry ? entry.atUs : Infinity;
-  }
-
   /** True while an event is unfinished because it waits for a module. Nothing may change the simulation meanwhile. */
   get isHeld(): boolean {
     return this.held !== undefined;
@@ -126,15 +120,6 @@ export class Engine {
       this.onMissingModule(module);
     }
     return missing.length === 0;
-  }
-
-  /** Runs one event. False when there is none, or when an earlier one is still waiting for a module. */
-  step(): boolean {
-    if (this.held && !this.finishHeld()) return false;
-    const entry = this.queue.peek();
-    if (!entry) return false;
-    this.runEntry(entry);
-    return true;
   }
 
   /**

@@ -35,11 +35,6 @@ export class EventQueue {
     return this.heap.length + this.tail - this.head;
   }
 
-  /** Number of entries ever pushed: part of the determinism hash. */
-  get pushed(): number {
-    return this.nextSeq;
-  }
-
   push(atUs: number, target: Runnable): QueueEntry {
     const entry: QueueEntry = { atUs, seq: this.nextSeq++, target };
     if (atUs === this.presentUs && (this.head === this.tail || this.line[this.head].atUs === atUs))

@@ -98,7 +98,6 @@ export const insideFields = {
   files: 'files',
   blobs: 'blobs',
   recent: 'recent',
-  queuedUs: 'queued',
   backoffEndsUs: 'backoff ends',
   podCidr: 'pod CIDR',
   role: 'role',

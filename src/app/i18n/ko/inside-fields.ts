@@ -100,7 +100,6 @@ export const insideFields: Translation<typeof english> = {
   files: '파일',
   blobs: '블롭',
   recent: '최근',
-  queuedUs: '큐에 추가된 시각',
   backoffEndsUs: '백오프 종료',
   podCidr: '파드 CIDR',
   role: '역할',

@@ -56,10 +56,6 @@ export class Viewers {
     serverHost.watched = () => this.viewers.size > 0;
   }
 
-  get size(): number {
-    return this.viewers.size;
-  }
-
   /**
    * Adds a page that has connected. A `readOnly` page can't change the cluster. A page that `isCompact` must be in a
    * class. It gets compact frames, and none until it asks.

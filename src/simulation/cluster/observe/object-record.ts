@@ -106,10 +106,9 @@ const boundsOf = memoized((spec: PodSpec): Pick<PodSummary, 'requests' | 'limits
 });
 
 function nodeSummary(node: Node): NodeSummary {
-  const { capacity, allocatable } = node.status ?? {};
+  const { allocatable } = node.status ?? {};
   return {
     status: nodeStatusText(node),
-    capacity: amountsOf(resourcesOf(capacity as Readonly<Record<string, string>> | undefined)),
     allocatable: amountsOf(resourcesOf(allocatable as Readonly<Record<string, string>> | undefined)),
   };
 }

@@ -8,8 +8,6 @@ import { PolicyAgent } from './policy/agent.ts';
 
 interface CniOptions {
   readonly nodeName: string;
-  /** The pod CIDR to use if the runtime's configuration has none. */
-  readonly podCidr?: string;
   /** The API server to read NetworkPolicies from. If set, the plugin also enforces them. */
   readonly policyServer?: () => Actor;
 }
@@ -43,14 +41,13 @@ class BridgePlugin {
   /** Called when the pod `namespace/name` is assigned an address. */
   onAddress: ((ip: string, pod: string) => void) | undefined;
   private readonly addresses: HostLocal;
-  private subnet: string;
+  private subnet = '';
   private readonly self: Actor;
   private readonly nodeName: string;
 
   constructor(self: Actor, options: CniOptions) {
     this.self = self;
     this.addresses = hostLocalOf(self.machine);
-    this.subnet = options.podCidr ?? '';
     this.nodeName = options.nodeName;
     // No sandbox survives a reboot, so clear stale reservations as a real node does.
     if (kernelOf(self.engine, self.machine).namespaces.size === 0) this.addresses.clear();

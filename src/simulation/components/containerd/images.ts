@@ -4,7 +4,7 @@ import type { ImageManifest, RegistryCall, RegistryError } from '../../contracts
 import { Future, isNetworkFailure, type NetworkFailure, type Process, RandomStream } from '../../engine/index.ts';
 import { IdSource } from './ids.ts';
 import type { PullInspection } from '../../../protocol/insides/container-runtime.ts';
-import { DEFAULT_BANDWIDTH, HOLLOW_IMAGE_BYTES, UNPACK_BYTES_PER_SECOND } from './options.ts';
+import { HOLLOW_IMAGE_BYTES, PULL_BYTES_PER_SECOND, UNPACK_BYTES_PER_SECOND } from './options.ts';
 import type { Runtime } from './runtime.ts';
 import type { StoredImage } from './store.ts';
 import type { ContainerRole } from '../../contracts/image-overrides.ts';
@@ -29,11 +29,9 @@ interface Pull {
 export class Images {
   private readonly pulls = new Map<string, Pull>();
   private readonly runtime: Runtime;
-  private readonly bandwidth: number;
 
   constructor(runtime: Runtime) {
     this.runtime = runtime;
-    this.bandwidth = runtime.options.bandwidthBytesPerSecond ?? DEFAULT_BANDWIDTH;
   }
 
   /** A hollow runtime doesn't normalize image names. */
@@ -48,7 +46,7 @@ export class Images {
     if (!override) return store.images.get(name);
     // It isn't stored, so nothing remains when it's turned off. Its user isn't root, which `runAsNonRoot` requires.
     const id = flavour.imageId(repositoryOf(name), override.digest);
-    return { id, repoTags: [name], sizeBytes: 0, startUpUs: 0, layers: [], user: '65532', override };
+    return { id, repoTags: [name], sizeBytes: 0, layers: [], user: '65532', override };
   }
 
   list(): readonly Image[] {
@@ -88,7 +86,7 @@ export class Images {
   /** Returns the pulls in progress, with the bytes downloaded so far. */
   inspectPulls(): PullInspection[] {
     return [...this.pulls.values()].map((pull) => {
-      const underWay = Math.floor(((this.runtime.nowUs - pull.layerSinceUs) * this.bandwidth) / 1_000_000);
+      const underWay = Math.floor(((this.runtime.nowUs - pull.layerSinceUs) * PULL_BYTES_PER_SECOND) / 1_000_000);
       const arrived = pull.bytes + (underWay < pull.layerBytes ? underWay : pull.layerBytes);
       const layers = pull.layers.map(({ digest, sizeBytes }) => ({
         sizeBytes,
@@ -138,7 +136,7 @@ export class Images {
       };
     pull.layerSinceUs = this.runtime.nowUs;
     pull.layerBytes = sizeBytes;
-    yield Math.floor((sizeBytes * 1_000_000) / this.bandwidth);
+    yield Math.floor((sizeBytes * 1_000_000) / PULL_BYTES_PER_SECOND);
     pull.bytes += sizeBytes;
     pull.layerBytes = 0;
     if (sizeBytes > disk.availableBytes)
@@ -164,7 +162,6 @@ export class Images {
       id: this.runtime.flavour.imageId(repositoryOf(name), manifest.digest),
       repoTags: [name],
       sizeBytes: manifest.sizeBytes,
-      startUpUs: manifest.startUpUs,
       layers: manifest.layers.map(({ digest }) => digest),
       ...(manifest.user === undefined ? {} : { user: manifest.user }),
       ...(manifest.isUserGuessed && { isUserGuessed: true }),
@@ -179,6 +176,6 @@ export class Images {
 function hollowManifest(name: string): ImageManifest {
   const stream = new RandomStream(name);
   const ids = new IdSource(() => (bound) => stream.int(bound));
-  return { digest: `sha256:${ids.next('')}`, sizeBytes: HOLLOW_IMAGE_BYTES, layers: [], startUpUs: 0 };
+  return { digest: `sha256:${ids.next('')}`, sizeBytes: HOLLOW_IMAGE_BYTES, layers: [] };
 }
 const shortName = (image: string): string => image.replace(/^docker\.io\/(library\/)?/, '');

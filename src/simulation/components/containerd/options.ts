@@ -39,8 +39,6 @@ export interface ContainerdOptions {
   readonly nodeName: string;
   /** The runtime to simulate. Defaults to containerd. */
   readonly runtime?: RuntimeName;
-  /** The bandwidth available to an image pull. Defaults to 10 MB/s. */
-  readonly bandwidthBytesPerSecond?: number;
   /**
    * Simulates a hollow runtime like kubemark's: pulls are instant, and containers start in milliseconds and stop at
    * once.
@@ -98,7 +96,7 @@ export const instantDurations: Durations = {
   remove: [100, 400],
 };
 
-export const DEFAULT_BANDWIDTH = 10_000_000;
+export const PULL_BYTES_PER_SECOND = 10_000_000;
 export const UNPACK_BYTES_PER_SECOND = 150_000_000;
 /** The size of every image on a hollow node. */
 export const HOLLOW_IMAGE_BYTES = 50_000_000;

@@ -151,7 +151,7 @@ class Containerd {
     let running = 0;
     let skip = store.containers.size - MAX_LISTED;
     for (const record of store.containers.values()) {
-      const { status, sandbox, program } = record;
+      const { status, sandbox } = record;
       if (status.state === 'CONTAINER_RUNNING') running++;
       if (skip-- > 0) continue;
       const { id, name, image, state, attempt } = status;
@@ -165,7 +165,6 @@ class Containerd {
         image,
         state,
         attempt,
-        ...(program.isUnknownImage && { isUnknownImage: true }),
         ...(contents && { contents }),
       });
     }

@@ -1,5 +1,5 @@
 import type { Container, ContainerEvent, SandboxConfig } from '../../contracts/cri.ts';
-import { type Actor, type Process, type RandomStream, Signal, type Stream } from '../../engine/index.ts';
+import { type Actor, type Process, type RandomStream, type Stream } from '../../engine/index.ts';
 import { type Flavour, flavours } from './flavours.ts';
 import { IdSource } from './ids.ts';
 import { type Kernel, kernelOf } from '../../linux/index.ts';
@@ -12,8 +12,6 @@ export class Runtime {
   readonly kernel: Kernel;
   readonly durations: Durations;
   readonly ids: IdSource;
-  /** Notified when a pull's progress changes. */
-  readonly progress = new Signal();
   private readonly latency: RandomStream;
   private readonly listeners = new Set<Stream>();
   readonly self: Actor;

@@ -53,7 +53,6 @@ export interface ContainerRecord {
 }
 
 export interface StoredImage extends Image {
-  readonly startUpUs: number;
   /** The layer digests. Related images share layers. */
   readonly layers: readonly string[];
   /** Set only for a user-built image. */

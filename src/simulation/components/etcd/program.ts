@@ -9,8 +9,6 @@ import { EtcdServer } from './server.ts';
 import type { Seal } from './mvcc/store.ts';
 
 export interface EtcdOptions {
-  /** Default 300–800 µs. */
-  readonly fsync?: FsyncLatency;
   /**
    * The initial members of a new cluster, including this one, in the same order on each. Absent for a single member.
    */
@@ -33,7 +31,7 @@ const SYNC_WATCHERS_US = 100_000;
  * machine's disk, so it survives a crash or power loss. Watches don't.
  */
 export function etcdProgram(options: EtcdOptions = {}): Program {
-  const fsync = options.fsync ?? { minUs: 300, maxUs: 800 };
+  const fsync: FsyncLatency = { minUs: 300, maxUs: 800 };
   const peer: Peer = options.peer ?? ((name) => options.members?.().find(({ machine }) => machine.name === name));
   return function* (self: Actor): Process<void> {
     const disk = EtcdDisk.of(self.machine);

@@ -5,20 +5,16 @@ import { podRequests } from '../../kinds/core/pod/requests.ts';
 import { countedSpec, mayBeResized } from '../../kinds/core/pod/resize-status.ts';
 import { Action, type ClusterEvent, type EventResource } from './framework/cluster-event.ts';
 
-const event = (resource: EventResource, action: number, label: string): ClusterEvent => ({
-  resource,
-  action,
-  label: `${resource}${label}`,
-});
+const event = (resource: EventResource, action: number): ClusterEvent => ({ resource, action });
 
-export const assignedPodAdd = event('AssignedPod', Action.Add, 'Add');
-export const assignedPodDelete = event('AssignedPod', Action.Delete, 'Delete');
-export const nodeAdd = event('Node', Action.Add, 'Add');
-export const nodeDelete = event('Node', Action.Delete, 'Delete');
+export const assignedPodAdd = event('AssignedPod', Action.Add);
+export const assignedPodDelete = event('AssignedPod', Action.Delete);
+export const nodeAdd = event('Node', Action.Add);
+export const nodeDelete = event('Node', Action.Delete);
 
-export const objectAdd = (resource: EventResource): ClusterEvent => event(resource, Action.Add, 'Add');
-export const objectUpdate = (resource: EventResource): ClusterEvent => event(resource, Action.Update, 'Update');
-export const objectDelete = (resource: EventResource): ClusterEvent => event(resource, Action.Delete, 'Delete');
+export const objectAdd = (resource: EventResource): ClusterEvent => event(resource, Action.Add);
+export const objectUpdate = (resource: EventResource): ClusterEvent => event(resource, Action.Update);
+export const objectDelete = (resource: EventResource): ClusterEvent => event(resource, Action.Delete);
 
 /**
  * Returns the node changes that matter for scheduling. Source: kubernetes v1.32 pkg/scheduler/framework/events.go,
@@ -27,15 +23,14 @@ export const objectDelete = (resource: EventResource): ClusterEvent => event(res
 export function nodeChanges(old: Typed<Node>, node: Typed<Node>): ClusterEvent[] {
   const changes: ClusterEvent[] = [];
   if (old.spec?.unschedulable !== node.spec?.unschedulable || differ(old.spec?.taints, node.spec?.taints))
-    changes.push(event('Node', Action.UpdateNodeTaint, 'TaintUpdate'));
+    changes.push(event('Node', Action.UpdateNodeTaint));
   if (differ(old.status?.allocatable, node.status?.allocatable))
-    changes.push(event('Node', Action.UpdateNodeAllocatable, 'AllocatableUpdate'));
-  if (differ(old.metadata.labels, node.metadata.labels))
-    changes.push(event('Node', Action.UpdateNodeLabel, 'LabelUpdate'));
+    changes.push(event('Node', Action.UpdateNodeAllocatable));
+  if (differ(old.metadata.labels, node.metadata.labels)) changes.push(event('Node', Action.UpdateNodeLabel));
   if (conditionsDiffer(old.status?.conditions, node.status?.conditions))
-    changes.push(event('Node', Action.UpdateNodeCondition, 'ConditionUpdate'));
+    changes.push(event('Node', Action.UpdateNodeCondition));
   if (differ(old.metadata.annotations, node.metadata.annotations))
-    changes.push(event('Node', Action.UpdateNodeAnnotation, 'AnnotationUpdate'));
+    changes.push(event('Node', Action.UpdateNodeAnnotation));
   return changes;
 }
 
@@ -55,13 +50,10 @@ export function podChanges(
   pod: Typed<Pod>,
 ): ClusterEvent[] {
   const changes: ClusterEvent[] = [];
-  if (differ(old.metadata.labels, pod.metadata.labels))
-    changes.push(event(resource, Action.UpdatePodLabel, 'LabelUpdate'));
-  if (asksForLess(old, pod)) changes.push(event(resource, Action.UpdatePodScaleDown, 'ScaleDown'));
-  if (hasGates(old) && !hasGates(pod))
-    changes.push(event(resource, Action.UpdatePodSchedulingGatesEliminated, 'GatesEliminated'));
-  if (differ(old.spec!.tolerations, pod.spec!.tolerations))
-    changes.push(event(resource, Action.UpdatePodToleration, 'TolerationUpdate'));
+  if (differ(old.metadata.labels, pod.metadata.labels)) changes.push(event(resource, Action.UpdatePodLabel));
+  if (asksForLess(old, pod)) changes.push(event(resource, Action.UpdatePodScaleDown));
+  if (hasGates(old) && !hasGates(pod)) changes.push(event(resource, Action.UpdatePodSchedulingGatesEliminated));
+  if (differ(old.spec!.tolerations, pod.spec!.tolerations)) changes.push(event(resource, Action.UpdatePodToleration));
   return changes;
 }
 

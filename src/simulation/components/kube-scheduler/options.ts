@@ -37,8 +37,6 @@ export interface KubeSchedulerOptions {
   /** --leader-elect-lease-duration, --leader-elect-renew-deadline and --leader-elect-retry-period. */
   readonly election?: ElectionTimings;
   readonly config?: KubeSchedulerConfiguration;
-  /** The virtual duration of a scheduling cycle, drawn uniformly. Defaults to 500 to 2,000 µs. */
-  readonly cycleUs?: { readonly min: number; readonly max: number };
   /** How the process ends when the lease is lost. Default: it crashes. */
   readonly exit?: (self: Actor) => void;
 }

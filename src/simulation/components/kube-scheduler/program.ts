@@ -82,12 +82,10 @@ export function schedulerDecision(actor: Actor, pod: string) {
 }
 
 function inspectQueued(queued: QueuedPod, backingOff: boolean): QueuedPodInspection {
-  const { info, priority, attempts, queuedUs, unschedulablePlugins, gatedBy } = queued;
+  const { info, attempts, unschedulablePlugins, gatedBy } = queued;
   return {
     pod: info.key,
-    priority,
     attempts,
-    queuedUs,
     backoffEndsUs: backingOff ? queued.backoffEndsUs : 0,
     unschedulablePlugins: [...unschedulablePlugins],
     gatedBy,

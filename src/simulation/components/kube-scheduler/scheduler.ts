@@ -38,6 +38,8 @@ interface Failure {
 const NOBODY: ReadonlySet<string> = new Set();
 const BACKOFF_FLUSH_US = 1_000_000;
 const UNSCHEDULABLE_FLUSH_US = 30_000_000;
+/** The virtual duration of a scheduling cycle, drawn uniformly. */
+const CYCLE_US = { min: 500, max: 2_000 };
 
 /**
  * Schedules pods one at a time. Each binding runs in its own task while the next pod is scheduled. Source: kubernetes
@@ -56,7 +58,6 @@ export class Scheduler {
   private readonly events: ReadonlyMap<string, EventRecorder>;
   private readonly interestsOf: ReadonlyMap<Framework, ReadonlyMap<string, readonly ClusterEventWithHint[]>>;
   private readonly cycleRandom: RandomStream;
-  private readonly cycleUs: { readonly min: number; readonly max: number };
   private current = '';
   private scheduled = 0;
   private failed = 0;
@@ -91,7 +92,6 @@ export class Scheduler {
     this.events = new Map([...this.frameworks.keys()].map((name) => [name, new EventRecorder(events, name)]));
     this.algorithm = new Algorithm(this.cache, (pod) => chance('tie-break', pod), this.log);
     this.cycleRandom = engine.random.stream('kube-scheduler/cycle');
-    this.cycleUs = options.cycleUs ?? { min: 500, max: 2_000 };
     this.interestsOf = new Map([...this.frameworks.values()].map((framework) => [framework, interestsOf(framework)]));
     this.queue = this.makeQueue(config.podInitialBackoffSeconds, config.podMaxBackoffSeconds);
     addEventHandlers(this.informers, {
@@ -173,7 +173,7 @@ export class Scheduler {
       this.self.engine.task!.follow(queued.span);
       this.current = queued.info.key;
       this.self.touch();
-      yield this.cycleRandom.between(this.cycleUs.min, this.cycleUs.max);
+      yield this.cycleRandom.between(CYCLE_US.min, CYCLE_US.max);
       yield* this.scheduleOne(queued);
       this.current = '';
       this.self.touch();

@@ -1,6 +1,6 @@
 import type { PodWorkerState } from '../../../protocol/insides/kubelet.ts';
 import { type Process, type SpanId } from '../../engine/index.ts';
-import { type KubeletContext, podAbout, type PodObject } from './context.ts';
+import type { KubeletContext, PodObject } from './context.ts';
 import type { Eviction } from './status/generate.ts';
 
 /** `sync`: containers should run. `terminating`: they are being stopped. `terminated`: all have ended. `finished`: nothing is left to do. */
@@ -174,10 +174,5 @@ export class PodWorkers {
     this.counts[worker.state]--;
     this.context.self.touch();
     yield* this.syncer.forget(worker);
-  }
-
-  /** What a pod is called in the trace. */
-  about(worker: PodWorker): string {
-    return podAbout(worker.pod);
   }
 }

@@ -25,8 +25,6 @@ import { StatusManager } from './status/manager.ts';
 export type { KubeletOptions } from './options.ts';
 import type { ContainerRole } from '../../contracts/image-overrides.ts';
 
-const MAX_LISTED = 128;
-
 /**
  * Runs one node's kubelet. It serves `kubelet` for logs and exec, and `shutdown` for the machine's init system. Its
  * `details` are `KubeletDetails`. Source: kubernetes v1.32 pkg/kubelet/kubelet.go, Run. Differs: the kubelet doesn't
@@ -160,16 +158,6 @@ function inspect(
   lease: LeaseController,
   runtime: RuntimeWatch,
 ): KubeletInspection {
-  const list: { pod: string; state: KubeletInspection['list'][number]['state']; phase: string }[] = [];
-  for (const worker of kubelet.workers.workers.values()) {
-    if (list.length >= MAX_LISTED) break;
-    const { namespace, name } = worker.pod.metadata;
-    list.push({
-      pod: `${namespace}/${name}`,
-      state: worker.state,
-      phase: statuses.get(worker.uid)?.phase ?? worker.pod.status?.phase ?? 'Pending',
-    });
-  }
   return {
     pods: kubelet.workers.workers.size,
     workers: { ...kubelet.workers.counts },
@@ -178,7 +166,6 @@ function inspect(
     lastLeaseUs: lease.lastRenewedUs,
     problem: runtime.problem() ?? '',
     runtime: runtime.runtimeVersion,
-    list,
     manifests: kubelet.statics?.manifests ?? [],
     criCalls: kubelet.context.cri.inspect(),
   };

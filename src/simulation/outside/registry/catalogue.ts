@@ -6,8 +6,6 @@ export interface CatalogueEntry {
   readonly base: readonly [name: string, sizeBytes: number];
   /** The size of the repository's own layers, by tag. The first matching pattern applies. */
   readonly sizes: readonly (readonly [tag: RegExp, sizeBytes: number])[];
-  /** The time from a container's start to its program's first response. */
-  readonly startUpUs: number;
   /** The image's user. Default: root. */
   readonly user?: string;
   /**
@@ -18,7 +16,6 @@ export interface CatalogueEntry {
 }
 
 const MB = 1_000_000;
-const ms = (value: number): number => value * 1000;
 const any = /./;
 const debian = ['debian', 22 * MB] as const;
 const alpine = ['alpine', 3_400_000] as const;
@@ -36,7 +33,6 @@ export const catalogue: readonly CatalogueEntry[] = [
       [/^1\.2[0-3](\.|$)/, 34_700_000],
       [any, 50_200_000],
     ],
-    startUpUs: ms(120),
   },
   {
     repository: 'nginxinc/nginx-unprivileged',
@@ -45,7 +41,6 @@ export const catalogue: readonly CatalogueEntry[] = [
       [/alpine/, 14 * MB],
       [any, 50 * MB],
     ],
-    startUpUs: ms(120),
     user: '101',
   },
   {
@@ -55,7 +50,6 @@ export const catalogue: readonly CatalogueEntry[] = [
       [/alpine/, 20 * MB],
       [any, 34_500_000],
     ],
-    startUpUs: ms(150),
   },
   {
     repository: 'redis',
@@ -64,9 +58,8 @@ export const catalogue: readonly CatalogueEntry[] = [
       [/alpine/, 12 * MB],
       [any, 25_300_000],
     ],
-    startUpUs: ms(200),
   },
-  { repository: 'memcached', base: debian, sizes: [[any, 9 * MB]], startUpUs: ms(80) },
+  { repository: 'memcached', base: debian, sizes: [[any, 9 * MB]] },
   {
     repository: 'postgres',
     base: debian,
@@ -74,12 +67,11 @@ export const catalogue: readonly CatalogueEntry[] = [
       [/alpine/, 90 * MB],
       [any, 129 * MB],
     ],
-    startUpUs: ms(2_800),
   },
-  { repository: 'mysql', base: ['oraclelinux', 46 * MB], sizes: [[any, 138 * MB]], startUpUs: ms(8_000) },
-  { repository: 'mongo', base: ['ubuntu', 29 * MB], sizes: [[any, 240 * MB]], startUpUs: ms(1_900) },
-  { repository: 'wordpress', base: debian, sizes: [[any, 206 * MB]], startUpUs: ms(1_200) },
-  { repository: 'rabbitmq', base: ['ubuntu', 29 * MB], sizes: [[any, 71 * MB]], startUpUs: ms(6_500) },
+  { repository: 'mysql', base: ['oraclelinux', 46 * MB], sizes: [[any, 138 * MB]] },
+  { repository: 'mongo', base: ['ubuntu', 29 * MB], sizes: [[any, 240 * MB]] },
+  { repository: 'wordpress', base: debian, sizes: [[any, 206 * MB]] },
+  { repository: 'rabbitmq', base: ['ubuntu', 29 * MB], sizes: [[any, 71 * MB]] },
   {
     repository: 'node',
     base: debian,
@@ -87,7 +79,6 @@ export const catalogue: readonly CatalogueEntry[] = [
       [/alpine/, 46 * MB],
       [any, 360 * MB],
     ],
-    startUpUs: ms(400),
   },
   {
     repository: 'python',
@@ -96,9 +87,8 @@ export const catalogue: readonly CatalogueEntry[] = [
       [/alpine|slim/, 24 * MB],
       [any, 360 * MB],
     ],
-    startUpUs: ms(250),
   },
-  { repository: 'mariadb', base: ['ubuntu', 29 * MB], sizes: [[any, 88 * MB]], startUpUs: ms(7_000) },
+  { repository: 'mariadb', base: ['ubuntu', 29 * MB], sizes: [[any, 88 * MB]] },
   {
     repository: 'golang',
     base: debian,
@@ -106,7 +96,6 @@ export const catalogue: readonly CatalogueEntry[] = [
       [/alpine/, 72 * MB],
       [any, 270 * MB],
     ],
-    startUpUs: ms(30),
   },
   {
     repository: 'openjdk',
@@ -115,44 +104,40 @@ export const catalogue: readonly CatalogueEntry[] = [
       [/alpine|slim/, 180 * MB],
       [any, 220 * MB],
     ],
-    startUpUs: ms(400),
   },
-  { repository: 'traefik', base: alpine, sizes: [[any, 46 * MB]], startUpUs: ms(200) },
-  { repository: 'curlimages/curl', base: alpine, sizes: [[any, 6 * MB]], startUpUs: ms(20), user: 'curl_user' },
-  { repository: 'nicolaka/netshoot', base: alpine, sizes: [[any, 190 * MB]], startUpUs: ms(30) },
-  { repository: 'hashicorp/http-echo', base: scratch, sizes: [[any, 3_900_000]], startUpUs: ms(20), user: 'nonroot' },
-  { repository: 'traefik/whoami', base: scratch, sizes: [[any, 3 * MB]], startUpUs: ms(20) },
-  { repository: 'stefanprodan/podinfo', base: alpine, sizes: [[any, 22 * MB]], startUpUs: ms(60), user: 'app' },
+  { repository: 'traefik', base: alpine, sizes: [[any, 46 * MB]] },
+  { repository: 'curlimages/curl', base: alpine, sizes: [[any, 6 * MB]], user: 'curl_user' },
+  { repository: 'nicolaka/netshoot', base: alpine, sizes: [[any, 190 * MB]] },
+  { repository: 'hashicorp/http-echo', base: scratch, sizes: [[any, 3_900_000]], user: 'nonroot' },
+  { repository: 'traefik/whoami', base: scratch, sizes: [[any, 3 * MB]] },
+  { repository: 'stefanprodan/podinfo', base: alpine, sizes: [[any, 22 * MB]], user: 'app' },
   {
     repository: 'gcr.io/google-samples/kubernetes-bootcamp',
     tags: /^v1$/,
     base: debian,
     sizes: [[any, 58 * MB]],
-    startUpUs: ms(300),
   },
   {
     repository: 'jocatalin/kubernetes-bootcamp',
     tags: /^(v1|v2|latest)$/,
     base: debian,
     sizes: [[any, 58 * MB]],
-    startUpUs: ms(300),
   },
-  { repository: 'perl', base: debian, sizes: [[any, 330 * MB]], startUpUs: ms(100) },
-  { repository: 'busybox', base: scratch, sizes: [[any, 2_200_000]], startUpUs: ms(20) },
-  { repository: 'alpine', base: alpine, sizes: [[any, 0]], startUpUs: ms(20) },
-  { repository: 'bash', base: alpine, sizes: [[any, 3 * MB]], startUpUs: ms(20) },
-  { repository: 'debian', base: debian, sizes: [[any, 27 * MB]], startUpUs: ms(30) },
-  { repository: 'ubuntu', base: ['ubuntu', 29 * MB], sizes: [[any, 0]], startUpUs: ms(30) },
-  { repository: 'hello-world', base: scratch, sizes: [[any, 2_500]], startUpUs: ms(10) },
-  { repository: 'fluentd', base: debian, sizes: [[any, 40 * MB]], startUpUs: ms(900) },
-  { repository: 'polinux/stress', base: alpine, sizes: [[any, 3_500_000]], startUpUs: ms(20) },
-  { repository: 'vish/stress', base: scratch, sizes: [[any, 1_600_000]], startUpUs: ms(20) },
+  { repository: 'perl', base: debian, sizes: [[any, 330 * MB]] },
+  { repository: 'busybox', base: scratch, sizes: [[any, 2_200_000]] },
+  { repository: 'alpine', base: alpine, sizes: [[any, 0]] },
+  { repository: 'bash', base: alpine, sizes: [[any, 3 * MB]] },
+  { repository: 'debian', base: debian, sizes: [[any, 27 * MB]] },
+  { repository: 'ubuntu', base: ['ubuntu', 29 * MB], sizes: [[any, 0]] },
+  { repository: 'hello-world', base: scratch, sizes: [[any, 2_500]] },
+  { repository: 'fluentd', base: debian, sizes: [[any, 40 * MB]] },
+  { repository: 'polinux/stress', base: alpine, sizes: [[any, 3_500_000]] },
+  { repository: 'vish/stress', base: scratch, sizes: [[any, 1_600_000]] },
   {
     repository: 'registry.k8s.io/coredns/coredns',
     tags: /^v1\.\d{1,2}\.\d$/,
     base: scratch,
     sizes: [[any, 18_600_000]],
-    startUpUs: ms(50),
     user: 'nonroot',
   },
   ...(
@@ -167,42 +152,36 @@ export const catalogue: readonly CatalogueEntry[] = [
     tags: /^v1\.\d{1,2}\.\d{1,2}$/,
     base: scratch,
     sizes: [[any, size]] as const,
-    startUpUs: ms(50),
   })),
   {
     repository: 'ghcr.io/flannel-io/flannel',
     tags: /^v0\.\d{1,2}\.\d{1,2}$/,
     base: alpine,
     sizes: [[any, 28 * MB]],
-    startUpUs: ms(100),
   },
   {
     repository: 'registry.k8s.io/metrics-server/metrics-server',
     tags: /^v0\.\d\.\d$/,
     base: scratch,
     sizes: [[any, 19 * MB]],
-    startUpUs: ms(100),
   },
   {
     repository: 'registry.k8s.io/etcd',
     tags: /^3\.\d\.\d{1,2}-\d$/,
     base: scratch,
     sizes: [[any, 57_700_000]],
-    startUpUs: ms(50),
   },
   {
     repository: 'registry.k8s.io/ingress-nginx/controller',
     tags: /^v[01]\.\d{1,2}\.\d$/,
     base: alpine,
     sizes: [[any, 100 * MB]],
-    startUpUs: ms(50),
     user: 'www-data',
   },
   {
     repository: 'registry.k8s.io/ingress-nginx/kube-webhook-certgen',
     base: scratch,
     sizes: [[any, 24 * MB]],
-    startUpUs: ms(50),
     user: '65532',
   },
   {
@@ -210,7 +189,6 @@ export const catalogue: readonly CatalogueEntry[] = [
     tags: /^1\.\d{1,2}\.\d$/,
     base: scratch,
     sizes: [[any, 60 * MB]],
-    startUpUs: ms(50),
     user: '102',
   },
   {
@@ -218,42 +196,36 @@ export const catalogue: readonly CatalogueEntry[] = [
     tags: /^(latest|[1-3]\.\d{1,2}(\.\d)?)$/,
     base: scratch,
     sizes: [[any, 320_000]],
-    startUpUs: ms(10),
   },
   {
     repository: 'registry.k8s.io/e2e-test-images/agnhost',
     tags: /^2\.\d{1,2}(\.\d)?$/,
     base: alpine,
     sizes: [[any, 50 * MB]],
-    startUpUs: ms(60),
   },
   {
     repository: 'registry.k8s.io/echoserver',
     tags: /^1\.(\d|10)$/,
     base: ['ubuntu', 29 * MB],
     sizes: [[any, 14 * MB]],
-    startUpUs: ms(150),
   },
   {
     repository: 'registry.k8s.io/hpa-example',
     tags: /^latest$/,
     base: debian,
     sizes: [[any, 180 * MB]],
-    startUpUs: ms(400),
   },
   {
     repository: 'registry.k8s.io/nginx-slim',
     tags: /^0\.\d{1,2}$/,
     base: debian,
     sizes: [[any, 80 * MB]],
-    startUpUs: ms(120),
   },
   {
     repository: 'gcr.io/google-samples/hello-app',
     tags: /^[12]\.0$/,
     base: scratch,
     sizes: [[any, 11_500_000]],
-    startUpUs: ms(50),
     user: 'nonroot',
   },
   {
@@ -261,13 +233,11 @@ export const catalogue: readonly CatalogueEntry[] = [
     tags: /^v\d$/,
     base: debian,
     sizes: [[any, 160 * MB]],
-    startUpUs: ms(500),
   },
   {
     repository: 'quay.io/prometheus/prometheus',
     base: scratch,
     sizes: [[any, 105 * MB]],
-    startUpUs: ms(1_500),
     user: 'nobody',
   },
 ];
@@ -277,5 +247,4 @@ export const unknownEntry: CatalogueEntry = {
   repository: '',
   base: debian,
   sizes: [[any, 38 * MB]],
-  startUpUs: ms(300),
 };

@@ -10,8 +10,6 @@ import { parseReference, type Reference } from './reference.ts';
 import { hasOfficialTag } from './tags.ts';
 
 export interface ImageRegistryOptions {
-  /** Additional images, which take precedence over the built-in catalog. */
-  readonly catalogue?: readonly CatalogueEntry[];
   /**
    * Whether the user has built images under a repository's name on their machine. The repository is then theirs and
    * holds only what they pushed.
@@ -24,12 +22,7 @@ export interface ImageRegistryOptions {
 /** Simulates all image registries in one process: Docker Hub, registry.k8s.io and the others in the catalog. */
 export function imageRegistryProgram(options: ImageRegistryOptions): Program {
   return function* (self: Actor): Process<void> {
-    const registry = new ImageRegistry(
-      [...(options.catalogue ?? []), ...catalogue],
-      pushedTo(self.machine),
-      options,
-      self.engine.leniency.servesUnlistedImages,
-    );
+    const registry = new ImageRegistry(pushedTo(self.machine), options, self.engine.leniency.servesUnlistedImages);
     self.inspect = (): InspectionOf<'registry'> => ({ ...registry.inspect(), ...options.inspectMore?.() });
     self.serve('registry', function* (body) {
       self.touch();
@@ -69,7 +62,6 @@ class ImageRegistry {
   private readonly recent: string[] = [];
   private manifestCount = 0;
   private blobCount = 0;
-  private readonly entries: readonly CatalogueEntry[];
 
   private readonly pushed: Map<string, ImageManifest>;
 
@@ -77,12 +69,10 @@ class ImageRegistry {
   private readonly servesUnlistedImages: boolean;
 
   constructor(
-    entries: readonly CatalogueEntry[],
     pushed: Map<string, ImageManifest>,
     { isOwn = () => false }: ImageRegistryOptions,
     servesUnlistedImages = false,
   ) {
-    this.entries = entries;
     this.isOwn = servesUnlistedImages ? () => false : isOwn;
     this.servesUnlistedImages = servesUnlistedImages;
     this.pushed = pushed;
@@ -161,7 +151,7 @@ class ImageRegistry {
       host === 'docker.io'
         ? repository.replace(/^library\//, '')
         : `${host === 'k8s.gcr.io' ? 'registry.k8s.io' : host}/${repository}`;
-    return this.entries.find((entry) => entry.repository === name) ?? unknownEntry;
+    return catalogue.find((entry) => entry.repository === name) ?? unknownEntry;
   }
 
   /** Builds a manifest from the family's shared base layer and two layers of the image's own. */
@@ -178,7 +168,6 @@ class ImageRegistry {
       digest: digestOf(image),
       sizeBytes: baseBytes + own,
       layers,
-      startUpUs: entry.startUpUs,
       ...(user === undefined ? entry === unknownEntry && { isUserGuessed: true } : { user }),
     };
   }

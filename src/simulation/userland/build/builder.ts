@@ -32,7 +32,6 @@ interface Stage {
   readonly name: string;
   readonly layers: Layer[];
   readonly config: { -readonly [K in keyof ImageConfig]: ImageConfig[K] };
-  startUpUs: number;
   user: string | undefined;
   readonly isUserGuessed?: true | undefined;
   folder: string;
@@ -104,7 +103,7 @@ export class Builder {
     return end < 0 ? all : all.slice(0, end);
   }
 
-  private image({ layers, config, startUpUs, user, isUserGuessed }: Stage): ImageManifest {
+  private image({ layers, config, user, isUserGuessed }: Stage): ImageManifest {
     let sizeBytes = 0;
     for (const layer of layers) sizeBytes += layer.sizeBytes;
     const digest = digestOf(
@@ -118,7 +117,6 @@ export class Builder {
       digest,
       sizeBytes,
       layers,
-      startUpUs,
       config,
       ...(user === undefined ? isUserGuessed && { isUserGuessed } : { user }),
     };
@@ -235,7 +233,6 @@ export class Builder {
       name: as?.toUpperCase() === 'AS' ? name : '',
       layers: [...manifest.layers],
       config: { ...base, files: new Map(base.files) },
-      startUpUs: manifest.startUpUs,
       user: manifest.user,
       isUserGuessed: manifest.isUserGuessed,
       folder: base.workingDir ?? '/',

@@ -12,11 +12,11 @@ const RESULTS: Readonly<Record<string, Tone>> = { success: 'ok', failure: 'bad' 
 
 /** Shows the kubelet's pod workers, each with its state, cgroup and probes. */
 export function KubeletInside({ actor }: InsideProps) {
-  const { list: _, ...rest } = useInspection(actor, 'kubelet') ?? { list: [] };
+  const inspection = useInspection(actor, 'kubelet');
   return (
     <>
       <Workers actor={actor} />
-      <Rest value={rest} />
+      <Rest value={{ ...inspection }} />
     </>
   );
 }

@@ -21,7 +21,6 @@ const NO_LABELS: Labels = Object.freeze({});
 export class Enforcer {
   private readonly byNamespace = new Map<string, Map<string, PolicyRules>>();
   private readonly isolations = new Map<string, Isolation>();
-  size = 0;
 
   set(policy: Typed<NetworkPolicy>): void {
     this.remove(policy);
@@ -29,7 +28,6 @@ export class Enforcer {
     let policies = this.byNamespace.get(rules.namespace);
     if (!policies) this.byNamespace.set(rules.namespace, (policies = new Map<string, PolicyRules>()));
     policies.set(rules.name, rules);
-    this.size++;
     for (const [key, isolation] of this.isolations)
       if (splitKey(key).namespace === rules.namespace) addTo(isolation, rules);
   }
@@ -39,7 +37,6 @@ export class Enforcer {
     const rules = this.byNamespace.get(namespace)?.get(name);
     if (!rules) return;
     this.byNamespace.get(namespace)!.delete(name);
-    this.size--;
     for (const isolation of this.isolations.values())
       for (const direction of DIRECTIONS) {
         const index = isolation[direction].indexOf(rules);

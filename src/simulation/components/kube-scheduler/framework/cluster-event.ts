@@ -38,8 +38,6 @@ export type EventResource =
 export interface ClusterEvent {
   readonly resource: EventResource;
   readonly action: number;
-  /** The event's name in traces, such as `AssignedPodDelete` or `NodeAdd`. */
-  readonly label: string;
 }
 
 export type QueueingHint = 'Queue' | 'Skip';

@@ -6,8 +6,6 @@ export class QueuedPod {
   info: PodInfo;
   /** When the pod was last added to the queue. */
   queuedUs: number;
-  /** When it was first seen. */
-  readonly since: number;
   attempts = 0;
   /** The plugins that refused it in its last attempt. */
   unschedulablePlugins: ReadonlySet<string> = NONE;
@@ -21,7 +19,6 @@ export class QueuedPod {
   constructor(info: PodInfo, nowUs: number, span: SpanId) {
     this.info = info;
     this.queuedUs = nowUs;
-    this.since = nowUs;
     this.span = span;
   }
 

@@ -48,8 +48,6 @@ interface TargetOptions {
   readonly allOrSelector?: boolean;
   /** True if `--selector` has a different meaning for this command. */
   readonly noSelector?: boolean;
-  /** The type of arguments that are bare names. */
-  readonly defaultType?: string;
 }
 
 const NOTHING_GIVEN = `You must provide one or more resources by argument or filename.

@@ -47,11 +47,6 @@ export class PodCache {
     this.context = context;
   }
 
-  /** True while the runtime's events arrive. */
-  get connected(): boolean {
-    return this.up.ready;
-  }
-
   *waitConnected(): Process<void> {
     while (!this.up.ready) yield this.up;
   }
