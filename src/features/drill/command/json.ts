@@ -26,7 +26,7 @@ function failureJson(outcome: FailureOutcome, advice: readonly Advice[]): object
     outages: harmedIn(outcome, 'outage'),
     degraded: harmedIn(outcome, 'degraded'),
     workloads: mapValues(workloads, ({ before, least, after }) => ({ before, least, after })),
-    services,
+    services: mapValues(services, ({ run, atUs, ...counts }) => counts),
     ...rest,
     findings: findings.map((finding) => findingJson(finding, advice)),
   };
@@ -47,6 +47,7 @@ export const jsonOf = (
   broken,
   fixes: foldAdvice(advice).map(fixJson),
   failures: outcomes.map((outcome) => failureJson(outcome, advice)),
+  notReady: plan.notReady,
   notTested: plan.notTested,
   import: summary,
 });

@@ -89,7 +89,7 @@ describe('the plan', () => {
     expect(planDrill(session).notReady).toMatchObject([{ workload: 'default/Deployment/typo', state: 'starting' }]);
     const outcome = tryFailure(session, node(nodeOf(session, 'typo')));
     expect(outcome).toMatchObject({ pending: [], findings: [] });
-    expect(outcome.services['default/typo']).toMatchObject({ before: 0 });
+    expect(outcome.services['default/typo']).toMatchObject({ before: 0, secondsWithout: 0 });
   });
 });
 
@@ -101,7 +101,7 @@ describe('a failure', () => {
     const observed = new HeadlessCluster(session, { observe: true });
     attempt(start, { kind: 'drain', nodes: ['node-1'], commands: runs[0]! });
     expect(start.cluster.hash()).toEqual(observed.hash());
-    expect(services['default/shop']).toMatchObject({ before: 3, least: 2, after: 3 });
+    expect(services['default/shop']).toMatchObject({ before: 3, least: 2, after: 3, secondsWithout: 0 });
   });
 
   test('counts the outage from the loss of power until the replacement is Ready, whatever the toleration', () => {
@@ -109,11 +109,10 @@ describe('a failure', () => {
     const ports = [80, 81].map((port) => ({ name: `p${port}`, port }));
     const session = sessionWith([app('web', 1, { tolerations })[0]!, service('web', { ports })]);
     const outcome = tryFailure(session, node(nodeOf(session, 'web')));
-    expect(outcome.services['default/web']).toEqual({ before: 1, least: 0, after: 1 });
-    const { seconds, run, atUs } = outcome.workloads['default/Deployment/web']!.harm!;
-    expect(run).toBe(0);
-    expect(seconds).toBeGreaterThan(640);
-    expect(seconds).toBeLessThan(670);
+    const { secondsWithout, atUs, ...counts } = outcome.services['default/web']!;
+    expect(counts).toEqual({ before: 1, least: 0, after: 1, run: 0 });
+    expect(secondsWithout).toBeGreaterThan(640);
+    expect(secondsWithout).toBeLessThan(670);
     expect((atUs - outcome.startUs) / 1e6).toBeGreaterThan(40);
     expect((atUs - outcome.startUs) / 1e6).toBeLessThan(60);
     expect(outcome.capped).toBeUndefined();
@@ -125,8 +124,7 @@ describe('a failure', () => {
     const session = sessionWith(items, cluster(2));
     expect(tryFailure(session, node(nodeOf(session, 'web')))).toMatchObject({
       capped: true,
-      services: { 'default/web': { least: 0, after: 0 } },
-      workloads: { 'default/Deployment/web': { harm: { seconds: 1_200 } } },
+      services: { 'default/web': { least: 0, after: 0, secondsWithout: 1_200 } },
       pending: [{ state: 'not-evicted', reason: 'toleration', count: 1 }],
     });
   });
@@ -153,10 +151,7 @@ describe('a failure', () => {
     // This node misses its heartbeats first, so it's tainted before the others are NotReady.
     const stop = { atUs: 45_000_000, command: { type: 'fault', fault: 'stop', target: 'node-4/kubelet' } } as const;
     const late = { ...session, commands: [...session.commands, stop], playheadUs: 60_000_000 };
-    expect(tryFailure(late, zone('zone-a')).workloads['default/Deployment/web']).toMatchObject({
-      after: 2,
-      afterRange: [2, 3],
-    });
+    expect(tryFailure(late, zone('zone-a')).services['default/web']).toMatchObject({ after: 2, afterRange: [2, 3] });
   });
 
   test("gives kubectl's reason if a pod has two budgets", () => {
@@ -217,15 +212,14 @@ test('a drain reports the range of the orders in which two pods can take the las
   const affinity = { nodeAffinity: { preferredDuringSchedulingIgnoredDuringExecution: [{ weight: 100, preference }] } };
   const rivals = ['a', 'b'].flatMap((name) => app(name, 1, { ...cpu('900m'), affinity }));
   const session = sessionWith([...app('filler', 1, { ...cpu('1'), ...on('node-2') }), ...rivals], cluster(2));
-  const { workloads, runs, orders, pending } = tryFailure(session, drain('node-1'));
+  const { services, runs, orders, pending } = tryFailure(session, drain('node-1'));
   expect([orders, runs.length]).toEqual([2, 2]);
   expect(pending).toMatchObject([{ countRange: [0, 1] }, { countRange: [0, 1] }]);
-  for (const name of ['a', 'b']) {
-    const { after, afterRange, harm } = workloads[`default/Deployment/${name}`]!;
-    const { run, atUs } = harm!;
+  for (const name of ['default/a', 'default/b']) {
+    const { after, afterRange, run, atUs } = services[name]!;
     expect([after, afterRange]).toEqual([0, [0, 1]]);
     const opened = { ...session, commands: [...session.commands, ...runs[run]!], playheadUs: atUs };
-    expect(planDrill(opened).services[`default/${name}`]).toBe(0);
+    expect(planDrill(opened).services[name]).toBe(0);
   }
 });
 

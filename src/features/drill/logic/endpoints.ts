@@ -13,8 +13,12 @@ export interface EndpointHistory {
   /** The pods on nodes without power that are published although they aren't Ready. */
   dead: number;
   least: number;
-  /** The fewest that the EndpointSlices listed. */
+  /** The fewest that the EndpointSlices listed, and when they first did. */
   leastListed: number;
+  leastListedUs: number;
+  /** The time without a ready endpoint, up to `countedUs`. */
+  withoutUs: number;
+  countedUs: number;
 }
 
 /** The Services that had one of each workload's pods as an endpoint. */
@@ -62,6 +66,7 @@ export class EndpointCounter {
   }
 
   private start(service: string): void {
+    const { nowUs } = this.cluster;
     const listed = this.listed(service);
     const before = this.usable(listed);
     this.services.set(service, {
@@ -71,6 +76,9 @@ export class EndpointCounter {
       dead: 0,
       least: before,
       leastListed: listed.size,
+      leastListedUs: nowUs,
+      withoutUs: 0,
+      countedUs: nowUs,
     });
   }
 
@@ -100,9 +108,12 @@ export class EndpointCounter {
   private count(service: string): void {
     const history = this.services.get(service);
     if (!history) return;
+    const { nowUs } = this.cluster;
     const listed = this.listed(service);
+    if (history.now === 0 && history.before > 0) history.withoutUs += nowUs - history.countedUs;
+    history.countedUs = nowUs;
     history.now = this.usable(listed);
     history.least = Math.min(history.least, history.now);
-    history.leastListed = Math.min(history.leastListed, listed.size);
+    if (listed.size < history.leastListed) [history.leastListed, history.leastListedUs] = [listed.size, nowUs];
   }
 }

@@ -37,14 +37,24 @@ function harmOf({ workloads, dataLoss, blocked, pending }: Attempt): number[] {
 }
 
 function serviceOutcome(attempts: readonly Attempt[], name: string): ServiceOutcome {
-  const all = attempts.map(({ services }) => services.get(name)!);
-  const { before, least, now, dead } = worstFirst(all, (one) => [
+  const all = attempts.map(({ services }, run) => ({ ...services.get(name)!, run }));
+  const { before, least, now, dead, withoutUs, leastListedUs, run } = worstFirst(all, (one) => [
     Number(one.now === 0),
     Number(one.least === 0),
     -one.now,
     -one.least,
   ])[0]!;
-  return { before, least, after: now, ...(dead > 0 && { deadEndpoints: dead }) };
+  const afterRange = rangeOf(all.map((one) => one.now));
+  return {
+    before,
+    least,
+    after: now,
+    secondsWithout: Math.ceil(withoutUs / SECOND_US),
+    ...(afterRange && { afterRange }),
+    ...(dead > 0 && { deadEndpoints: dead }),
+    run,
+    atUs: least < now ? leastListedUs : attempts[run]!.endUs,
+  };
 }
 
 function harmTo({ least, now, floor, isDegraded, outageUs, degradedUs }: WorkloadHistory) {

@@ -27,8 +27,15 @@ export interface ServiceOutcome {
   readonly before: number;
   readonly least: number;
   readonly after: number;
+  /** Seconds without a ready endpoint. If `after` is 0, the outage outlasts the run. 0 if `before` is 0. */
+  readonly secondsWithout: number;
+  /** Set if `after` depends on the order. */
+  readonly afterRange?: Range;
   /** The pods on nodes without power that the Service still publishes at the end. */
   readonly deadEndpoints?: number;
+  /** Opens this outcome on the stage: the index in `FailureOutcome.runs`, and the virtual time. */
+  readonly run: number;
+  readonly atUs: number;
 }
 
 /** `outage`: no working pod. `degraded`: fewer than a PodDisruptionBudget asks for, or a StatefulSet without a majority. */
@@ -45,7 +52,6 @@ export interface WorkloadOutcome {
   readonly before: number;
   readonly least: number;
   readonly after: number;
-  /** Set if `after` depends on the order. */
   readonly afterRange?: Range;
   readonly harm?: {
     readonly verdict: DrillVerdict;

@@ -57,6 +57,10 @@ test('--json reads a folder and standard input, and prints nothing but the resul
     return `${kind} ${before} ${least} ${after}`;
   });
   expect(rows.toSorted()).toEqual(['drain 1 0 1', 'drain 1 1 1', 'node 1 0 1', 'node 1 1 1', 'zone 1 0 0']);
+  const drained = result.failures.find(
+    (one: { kind: string; findings: [] }) => one.kind === 'drain' && one.findings.length,
+  );
+  expect(drained.services['default/web'].secondsWithout).toBeGreaterThanOrEqual(20);
   expect(result.import.problems).toMatchObject([{ object: { name: 'bad' }, path: 'stdin' }]);
 });
 

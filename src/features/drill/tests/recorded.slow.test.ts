@@ -86,9 +86,8 @@ describe('the simulation ends as the real cluster did', () => {
     const start = startTrial(session);
     const commands = [{ atUs: start.cluster.nowUs, command: kubectl(`delete node ${inZone('c')}`) }];
     const nodes = [nodeName('3-11'), nodeName('3-22')];
-    const { services, workloads, runs, startUs, atUs } = outcomeOf(session, start, { kind: 'zone', nodes, commands });
-    expect(services['tickets/search']).toMatchObject({ before: 3, least: 0, after: 0 });
-    expect(workloads['tickets/Deployment/search']).toMatchObject({ afterRange: [0, 1], harm: { run: 0 } });
+    const { services, runs, startUs, atUs } = outcomeOf(session, start, { kind: 'zone', nodes, commands });
+    expect(services['tickets/search']).toMatchObject({ before: 3, least: 0, after: 0, afterRange: [0, 1], run: 0 });
 
     const ends = runs.map((run) => cellsOf(new HeadlessCluster(sessionAfter(run, startUs + 95 * SECOND_US))));
     for (const end of recorded(5, 95)) expect(ends).toContainEqual(end);
