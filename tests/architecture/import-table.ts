@@ -69,7 +69,7 @@ export const importTable: readonly Room[] = [
   {
     room: 'simulation/apimachinery',
     mayImport: ['simulation/apimachinery/duration', 'simulation/loading', versions],
-    packages: [...types, 're2js', 'fflate', 'pako', 'diff'],
+    packages: [...types, 're2js', 'fflate', 'pako', '@jest/diff-sequences'],
   },
   { room: 'simulation/contracts', mayImport: [], typesOnly: [versions], packages: types },
   { room: 'simulation/linux', mayImport: ['simulation/engine'], typesOnly: shown, packages: [] },
@@ -172,7 +172,7 @@ export const importTable: readonly Room[] = [
       'protocol',
       'yaml',
     ],
-    packages: [...ui, ...editor, 'js-yaml', 'uqr', 'diff'],
+    packages: [...ui, ...editor, 'js-yaml', 'uqr'],
   },
   // English that a command prints too is in the feature's logic.
   { room: 'features/*/text', mayImport: ['app/i18n', 'features/*/logic'], packages: [] },
@@ -193,16 +193,7 @@ export const importTable: readonly Room[] = [
   {
     room: 'hosts/node',
     mayImport: ['session/**', 'simulation/cluster', 'protocol', 'yaml'],
-    packages: [
-      'node:',
-      'hono',
-      '@hono/node-server',
-      '@peculiar/x509',
-      'reflect-metadata',
-      'ws',
-      'env-paths',
-      '@bufbuild/protobuf',
-    ],
+    packages: ['node:', 'hono', '@hono/node-server', '@peculiar/x509', 'reflect-metadata', 'ws', 'env-paths'],
   },
   { room: 'hosts/*', mayImport: ['simulation/cluster', 'protocol'], packages: ['node:'] },
   { room: 'app/i18n', mayImport: ['protocol/korean', 'protocol/time.ts'], packages: ['i18next', 'react'] },

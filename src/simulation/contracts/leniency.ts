@@ -93,7 +93,7 @@ export const removedInRevision = {
    */
   misreadsMinikube: 7,
   /**
-   * Responses and logs have no notes on placeholders and ignored settings, so saved and graded copies stay the same. A
+   * Responses, logs and events have no notes on placeholders and ignored settings, so saved and graded copies stay the same. A
    * server's program starts the server, whatever its arguments ask for, and fewer settings apply.
    */
   omitsServerNotes: 7,

@@ -24,8 +24,8 @@ describe('a storm in a link', () => {
     expect(isForged({ ...shop, seed: session.seed })).toBe(false);
   });
 
-  it('loses the same requests as in 0.4.0', () => {
-    expect(played(stormOf('2026-12-22')).at(-2)).toMatchObject({ answered: 707, failed: 71 });
+  it('loses the same requests as in 0.4.0, if it was saved then', () => {
+    expect(played({ ...stormOf('2026-12-22'), revision: 5 }).at(-2)).toMatchObject({ answered: 707, failed: 71 });
   });
 
   it.each<[string, Partial<SessionFile>]>([

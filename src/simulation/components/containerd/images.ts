@@ -164,7 +164,7 @@ export class Images {
       sizeBytes: manifest.sizeBytes,
       layers: manifest.layers.map(({ digest }) => digest),
       ...(manifest.user === undefined ? {} : { user: manifest.user }),
-      ...(manifest.isUserGuessed && { isUserGuessed: true }),
+      ...(manifest.isUserGuessed && !this.runtime.options.leniency?.omitsServerNotes && { isUserGuessed: true }),
       ...(manifest.config ? { config: manifest.config } : {}),
     };
     this.runtime.store.images.set(name, image);

@@ -50,7 +50,7 @@ export interface Command {
 
 export const note = ({ context }: Helm, message: string): void => context.onNote?.(kubeglassNote(message));
 
-/** Whether the session is from before Helm refused the flags and input that the real one does. */
+/** Whether the session is from before Helm refused wrong input, and before a failed hook blocked later upgrades. */
 export const isLenient = ({ context }: Pick<Helm, 'context'>): boolean =>
   !refuses(context.client.actor.engine.leniency, 7);
 

@@ -80,7 +80,7 @@ function* nextRevision(
     values,
     name,
     // An installation that replaces a release gets its number after it's rendered.
-    revision: current ? version : 1,
+    revision: current || isLenient(helm) ? version : 1,
     isUpgrade: current !== undefined,
     isOnline: true,
   });

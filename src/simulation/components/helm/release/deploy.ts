@@ -103,7 +103,7 @@ export function* deploy(
     yield* runHooks(helm, release, `post-${operation}`);
   } catch (error) {
     // A rollback stays pending if a hook fails, and supersedes the current revision even if the update fails.
-    const isRollback = operation === 'rollback';
+    const isRollback = operation === 'rollback' && !isLenient(helm);
     if (!isRollback || stage !== 'hooks') yield* markFailed(messageOf(error));
     if (isRollback && stage === 'update' && current && kept.includes(current)) yield* supersede(helm, current);
     helm.onInterrupt = undefined;

@@ -39,10 +39,11 @@ export function* removeRelease(helm: Helm, history: readonly Release[]): Process
     return [];
   }
   const resources = yield* resourcesIn(helm, release.manifest);
+  if (isLenient(helm)) yield* runHooks(helm, release, 'pre-delete');
   [info.status, info.description] = ['uninstalling', 'Deletion in progress (or silently failed)'];
   info.deleted = formatTime(helm.session.nowUs);
   yield* saveRevision(helm, release);
-  yield* runHooks(helm, release, 'pre-delete');
+  if (!isLenient(helm)) yield* runHooks(helm, release, 'pre-delete');
   const { deleted, kept } = yield* deleteObjects(helm, resources);
   const problems: string[] = [];
   for (const step of [
