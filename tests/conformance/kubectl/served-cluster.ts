@@ -27,8 +27,7 @@ export class ServedCluster {
 
   /** Replaces Date.now() until `close()`, so there can be only one in a process. */
   static async create(): Promise<ServedCluster> {
-    const flags = ['--nodes', '1', '--kubernetes-version', '1.32'];
-    const options = parseServeOptions(['--headless', '--port', '0', '--speed', '1', ...flags])!;
+    const options = parseServeOptions(['--headless', '--port', '0', '--nodes', '1', '--speed', '1'])!;
     const server = await startServer(options, {
       onCrash: (error) => {
         throw error;
@@ -47,7 +46,7 @@ export class ServedCluster {
   }
 
   /** Replaces the cluster with a new one. */
-  async reset(nodes: number, kubernetesVersion?: string): Promise<void> {
+  async reset(nodes: number, kubernetesVersion = '1.32'): Promise<void> {
     await this.control('start', { nodes, seed: 'golden', kubernetesVersion });
   }
 
