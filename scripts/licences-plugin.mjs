@@ -5,7 +5,7 @@ import { root } from './setup.mjs';
 
 /** Packages that no module is imported from, and whose words are in our generated files all the same. */
 const quoted = ['kubernetes-types', 'kubernetes-models'].map((name) => join(root, 'node_modules', name));
-/** Packages whose files the style sheets refer to. */
+/** Packages that the fonts in src/app/ui/fonts are generated from. */
 const typefaces = ['inter', 'jetbrains-mono'].map((name) => join(root, 'node_modules', '@fontsource-variable', name));
 const wanted = /^(licen[cs]e|copying|notice)/i;
 

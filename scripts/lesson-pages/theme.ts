@@ -13,6 +13,6 @@ export const themeCss = (): string =>
 /** The app's `@font-face` rules for a style sheet in `lessons/`, given the paths of the built files. */
 export const fontCss = (files: readonly string[]): string =>
   uiFile('fonts.css').replace(
-    /@fontsource.*\/(.+)\.woff2/g,
+    /\.\/fonts\/(.+)\.woff2/g,
     (_, name: string) => `../${files.find((file) => file.includes(name))}`,
   );

@@ -225,7 +225,7 @@ export const importTable: readonly Room[] = [
   {
     room: 'app/export',
     mayImport: [...view, 'yaml'],
-    packages: ['react', 'react-dom', 'gifenc', '@fontsource-variable'],
+    packages: ['react', 'react-dom', 'gifenc'],
   },
   { room: 'app/search', mayImport: [], packages: ['minisearch', 'stemmer'] },
   { room: 'app/guide/glossary', mayImport: ['app/search', 'app/ui', 'app/i18n'], packages: ui },

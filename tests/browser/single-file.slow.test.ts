@@ -34,7 +34,11 @@ test('the single file runs from file:// with lazy modules, saved sessions, lesso
   await command(page, { type: 'kubectl', line: 'create configmap kept --from-literal=day=monday' });
   expect((await command(page, { type: 'kubectl', line: 'explain pod.spec' }))?.stdout).toContain('containers');
 
-  expect(await page.evaluate(() => [...document.fonts].map(({ status }) => status))).toEqual(['loaded', 'loaded']);
+  expect(
+    await page.evaluate(() =>
+      [...document.fonts].filter(({ status }) => status === 'loaded').map(({ family }) => family),
+    ),
+  ).toEqual(['Inter', 'JetBrains Mono']);
 
   await page.getByRole('tab', { name: 'Capacity' }).click();
   await page.reload();

@@ -1,6 +1,6 @@
 import { toBase64 } from '@exodus/bytes/base64.js';
-import interUrl from '@fontsource-variable/inter/files/inter-latin-wght-normal.woff2?url';
-import monoUrl from '@fontsource-variable/jetbrains-mono/files/jetbrains-mono-latin-wght-normal.woff2?url';
+import interUrl from '../../ui/fonts/inter-full.woff2?url';
+import monoUrl from '../../ui/fonts/jetbrains-mono-full.woff2?url';
 import { styleNonce } from '../../ui/style-nonce.ts';
 
 /** The single file has the data already, and may not fetch it. */
@@ -11,7 +11,7 @@ async function dataUrlOf(url: string): Promise<string> {
 }
 
 const faceOf = async (family: string, url: string): Promise<string> =>
-  `@font-face{font-family:'${family}';font-weight:100 900;src:url(${await dataUrlOf(url)})}`;
+  `@font-face{font-family:'${family}';font-weight:400 700;src:url(${await dataUrlOf(url)})}`;
 
 let faces = '';
 
@@ -21,8 +21,5 @@ export async function withTypefaces(svg: string): Promise<string> {
   faces ||= (await Promise.all([faceOf('Inter', interUrl), faceOf('JetBrains Mono', monoUrl)]).catch(() => [])).join(
     '',
   );
-  return svg.replace(
-    '<defs>',
-    `<defs><style nonce="${styleNonce}">${faces}text{font-variant-ligatures:no-contextual}</style>`,
-  );
+  return svg.replace('<defs>', `<defs><style nonce="${styleNonce}">${faces}</style>`);
 }
