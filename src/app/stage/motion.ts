@@ -14,6 +14,8 @@ const motions = {
   settle: [{ transform: ['scale(1.14)', 'none'] }, 0.3, 0.4],
   fillSlot: [{ transform: ['scale(1.9)', 'none'] }, 0.4, 0.3],
   fail: [{ transform: ['translateX(-6px)', 'none'] }, 0.12, 0.8],
+  setOut: [{ opacity: [0.4, 1], transform: ['scale(0.5)', 'none'] }, 0.2, 0.35],
+  arrive: [{ opacity: [1, 0], transform: ['none', 'scale(0.8)'] }, 0.12, 0],
   attach: [{ strokeDashoffset: [1, 0] }, 0.5, 0],
   detach: [{ strokeDashoffset: [0, 1] }, 0.5, 0],
 } satisfies Record<string, [PropertyIndexedKeyframes, number, number]>;
@@ -31,6 +33,9 @@ function timingOf(motion: Motion): KeyframeAnimationOptions {
   }
   return timings.get(motion)!;
 }
+
+export const play = (element: Element, motion: Motion, fill: FillMode = 'none'): Animation =>
+  element.animate(motions[motion][0], { ...timingOf(motion), fill });
 
 /**
  * Animates an element when `state` changes. When the element is mounted, `before` is undefined. Nothing moves with
@@ -51,7 +56,7 @@ export function useMotion<E extends Element, State>(
     const now = playback.getState();
     if (!motion || !element.current || now.scrubbing || (isPast(now) && before === undefined) || isStill()) return;
     running.current?.cancel();
-    running.current = element.current.animate(motions[motion][0], timingOf(motion));
+    running.current = play(element.current, motion);
   }, [state, motionFor, playback]);
   return element;
 }

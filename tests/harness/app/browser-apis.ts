@@ -149,8 +149,6 @@ export async function installBrowserApis(size: Size, locale: string, moves = fal
   await replaceAnimationFrames();
   replaceLayout(size, moves);
   if (moves) replaceValues(Element.prototype, { animate: () => ({ cancel() {}, finished: Promise.resolve() }) });
-  // The library keeps the `requestAnimationFrame` that it finds when it loads, which has to be the replaced one.
-  if (moves) replaceValues((await import('framer-motion')).MotionGlobalConfig, { skipAnimations: true });
   preventDrags();
   replaceValues(HTMLCanvasElement.prototype, { getContext: blankDrawing });
   replaceValues(navigator, { languages: [locale] });

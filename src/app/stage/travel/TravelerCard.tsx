@@ -1,26 +1,46 @@
-import { m, useIsPresent } from 'framer-motion';
+import { PresenceContext, useIsPresent, usePresence } from 'framer-motion';
 import { Box, Trash2 } from 'lucide-react';
-import type { CSSProperties } from 'react';
+import { useContext, useEffectEvent, useLayoutEffect, useRef, type CSSProperties, type RefObject } from 'react';
 import { nameIn } from '../../../read-cluster/objects.ts';
-import { useAppStore } from '../../state/index.ts';
+import { isStill, useAppStore } from '../../state/index.ts';
 import { classNames } from '../../ui/class-names.ts';
 import { colorFor, cssHue } from '../../kit/look/workload-colors.ts';
+import { play } from '../motion.ts';
 import type { Face } from './face.ts';
 import type { Traveler } from '../../kit/steps/travelers.ts';
 
-const ENTER = { type: 'spring', visualDuration: 0.2, bounce: 0.35 } as const;
-const EXIT = { type: 'spring', visualDuration: 0.12, bounce: 0 } as const;
+/** Animates the card's entrance and exit, and then lets `AnimatePresence` remove it. */
+function usePresenceMotion(isUnderWay: boolean): RefObject<HTMLDivElement | null> {
+  const card = useRef<HTMLDivElement>(null);
+  const [isPresent, remove] = usePresence();
+  const presence = useContext(PresenceContext);
+  const enters = useRef(isUnderWay && presence !== null && presence.initial !== false);
+  const onExited = useEffectEvent(() => remove?.());
+  useLayoutEffect(() => void (enters.current && !isStill() && play(card.current!, 'setOut')), []);
+  useLayoutEffect(() => {
+    if (isPresent) return undefined;
+    const exit = isStill() ? undefined : play(card.current!, 'arrive', 'forwards');
+    // If the traveler returns, the exit is canceled and its promise rejects.
+    Promise.resolve(exit?.finished).then(
+      () => onExited(),
+      () => undefined,
+    );
+    return () => exit?.cancel();
+  }, [isPresent]);
+  return card;
+}
 
 /** The thing that travels, centered on its parent. */
 export function TravelerCard({ traveler, face }: { readonly traveler: Traveler; readonly face: Face }) {
-  const { world, playback } = useAppStore();
+  const { world } = useAppStore();
   const { trip, phase, count, isLead } = traveler;
   const { shape, title, suffix, note, isSmall, version, width, height } = face;
   const isUnderWay = useIsPresent() && phase !== 'stopped';
   const Icon = shape === 'deletion' ? Trash2 : shape === 'outline' ? Box : undefined;
   const color = { '--workload': version ? cssHue(colorFor(world, version)) : 'var(--ink-soft)' } as CSSProperties;
   return (
-    <m.div
+    <div
+      ref={usePresenceMotion(isUnderWay)}
       className={classNames(
         `traveler traveler--${shape} traveler--${phase}`,
         isSmall && 'traveler--small',
@@ -29,9 +49,6 @@ export function TravelerCard({ traveler, face }: { readonly traveler: Traveler; 
       )}
       data-traveler={isUnderWay ? (phase === 'unnamed' ? title : nameIn(trip.key)) : undefined}
       style={{ width, height, left: -width / 2, top: -height / 2, ...color }}
-      initial={isUnderWay && !playback.getState().scrubbing && { scale: 0.5, opacity: 0.4 }}
-      animate={{ scale: 1, opacity: 1, transition: ENTER }}
-      exit={{ scale: 0.8, opacity: 0, transition: EXIT }}
     >
       {title && (
         <span className="traveler__title">
@@ -41,6 +58,6 @@ export function TravelerCard({ traveler, face }: { readonly traveler: Traveler; 
         </span>
       )}
       {note && <span className="traveler__note">{note}</span>}
-    </m.div>
+    </div>
   );
 }

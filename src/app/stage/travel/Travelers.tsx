@@ -1,4 +1,4 @@
-import { AnimatePresence, domAnimation, LazyMotion, m, useIsPresent } from 'framer-motion';
+import { AnimatePresence, useIsPresent } from 'framer-motion';
 import { useMemo } from 'react';
 import { legAt } from '../../../protocol/index.ts';
 import { useTexts } from '../../i18n/index.ts';
@@ -40,11 +40,9 @@ export function Travelers({ routes }: { readonly routes: Routes }) {
     <TravelerView key={traveler.id} traveler={traveler} routes={routes} />
   ));
   return (
-    <LazyMotion features={domAnimation} strict>
-      <div className="travelers" aria-hidden="true">
-        {scrubbing ? travelers : <AnimatePresence initial={false}>{travelers}</AnimatePresence>}
-      </div>
-    </LazyMotion>
+    <div className="travelers" aria-hidden="true">
+      {scrubbing ? travelers : <AnimatePresence initial={false}>{travelers}</AnimatePresence>}
+    </div>
   );
 }
 
@@ -56,19 +54,19 @@ function TravelerView({ traveler, routes }: { readonly traveler: Traveler; reado
   const { width, height } = face;
   const server = legAt(trip, travelUs(store)) >= 2 ? trip.legs[2]!.to : trip.legs[0]!.to;
   const lane = useMemo(() => new Lane(routes, server, { width, height }), [routes, server, width, height]);
-  const { ref, x, y, trail, ahead } = usePose(traveler, lane);
+  const { ways, place } = usePose(traveler, lane);
   const isPresent = useIsPresent();
   const broken = (phase === 'failing' || phase === 'stopped') && breakOf(trip, lane);
   return (
     <>
-      <svg ref={ref} className="travelers__ways" data-lead={isLead || undefined} width={1} height={1}>
-        {isPresent && isLead && !broken && <m.path className="travelers__ahead" d={ahead} />}
-        {isPresent && phase !== 'stopped' && <m.path className="travelers__trail" d={trail} />}
+      <svg ref={ways} className="travelers__ways" data-lead={isLead || undefined} width={1} height={1}>
+        {isPresent && isLead && !broken && <path className="travelers__ahead" />}
+        {isPresent && phase !== 'stopped' && <path className="travelers__trail" />}
         {isPresent && broken && <Break points={broken} lane={lane.rect} />}
       </svg>
-      <m.div className="travelers__place" data-lead={isLead || undefined} style={{ x, y }}>
+      <div ref={place} className="travelers__place" data-lead={isLead || undefined}>
         <TravelerCard traveler={traveler} face={face} />
-      </m.div>
+      </div>
     </>
   );
 }

@@ -1,5 +1,5 @@
 import { useReactFlow } from '@xyflow/react';
-import { useIsPresent, useMotionValue } from 'framer-motion';
+import { useIsPresent } from 'framer-motion';
 import { useLayoutEffect, useRef } from 'react';
 import { carriesPod, legAt } from '../../../protocol/index.ts';
 import { useAppStore } from '../../state/index.ts';
@@ -12,20 +12,20 @@ import { travelUs, type Traveler } from '../../kit/steps/travelers.ts';
 const SETTLE_MS = 100;
 
 /**
- * Feeds the traveler's position at the time being viewed into motion values, without rendering. Attach `ref` to an
- * element on the stage, from which the pods' places are measured.
+ * Draws the traveler's position at the time being viewed, without rendering. It moves `place`, and shapes the paths in
+ * `ways`. Which paths there are depends on `phase` and `isLead`.
  */
-export function usePose({ trip, delivery }: Traveler, lane: Lane) {
+export function usePose({ trip, delivery, phase, isLead }: Traveler, lane: Lane) {
   const store = useAppStore();
   const { screenToFlowPosition } = useReactFlow();
-  const ref = useRef<SVGSVGElement>(null);
-  const [x, y, trail, ahead] = [useMotionValue(0), useMotionValue(0), useMotionValue(''), useMotionValue('')];
+  const ways = useRef<SVGSVGElement>(null);
+  const place = useRef<HTMLDivElement>(null);
   const places = useRef<Pick<Journey, 'origin' | 'target'>>({ origin: undefined, target: undefined });
   const isPresent = useIsPresent();
   useLayoutEffect(() => {
     if (!isPresent) return undefined;
     const find = (target: string): Point | undefined => {
-      const element = ref.current
+      const element = ways.current
         ?.closest('.react-flow')
         ?.querySelector(`:is(.pod, .daemon)[data-target=${JSON.stringify(target)}]`);
       const box = element?.getBoundingClientRect();
@@ -43,10 +43,9 @@ export function usePose({ trip, delivery }: Traveler, lane: Lane) {
       if (delivery && (isAtPod || delivery.to.endsWith('/kube-proxy')))
         places.current = { ...places.current, target: find(isAtPod ? `object ${trip.key}` : `actor ${delivery.to}`) };
       const pose = poseAt({ trip, delivery, lane, ...places.current }, us);
-      x.set(pose.at.x);
-      y.set(pose.at.y);
-      trail.set(pathOf(pose.trail));
-      ahead.set(pathOf(pose.ahead));
+      place.current?.style.setProperty('transform', `translate(${pose.at.x}px, ${pose.at.y}px)`);
+      for (const part of ['trail', 'ahead'] as const)
+        ways.current?.querySelector(`.travelers__${part}`)?.setAttribute('d', pathOf(pose[part]));
     };
     update();
     // In a step's moment the time stands still, while the pods may yet settle into their places.
@@ -56,6 +55,6 @@ export function usePose({ trip, delivery }: Traveler, lane: Lane) {
       clearInterval(timer);
       stop();
     };
-  }, [store, trip, delivery, lane, isPresent, screenToFlowPosition, x, y, trail, ahead]);
-  return { ref, x, y, trail, ahead };
+  }, [store, trip, delivery, phase, isLead, lane, isPresent, screenToFlowPosition]);
+  return { ways, place };
 }
