@@ -4,6 +4,7 @@ import { cleanup, configure } from '@testing-library/react';
 import React from 'react';
 import { afterEach, beforeEach, onTestFinished, vi } from 'vitest';
 import { changeLanguage, loadTexts } from '../../src/app/i18n/index.ts';
+import { Menu, Select } from '../../src/app/ui/lazy-menus.tsx';
 import { resetModuleStores } from './app/module-stores.ts';
 import './features.ts';
 
@@ -31,7 +32,8 @@ Object.defineProperty(internals, 'recentlyCreatedOwnerStacks', { get: () => Infi
 // This limit catches a wait that never ends. It doesn't measure speed.
 configure({ asyncUtilTimeout: 30_000 });
 
-await loadTexts('en');
+// As after a user's first menu. lazy-menus.test.tsx covers the first one.
+await Promise.all([loadTexts('en'), Menu.load(), Select.load()]);
 // Test files share their modules, so an earlier test may have switched the language.
 beforeEach(() => changeLanguage('en'));
 // This runs after the test's own clean-up, so nothing is mounted any more.

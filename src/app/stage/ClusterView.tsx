@@ -52,6 +52,7 @@ import './large-cluster/large-cluster.css';
 import './highlight.css';
 import { afterFirstPicture } from '../ui/first-picture.ts';
 import { lazy } from '../ui/lazy.tsx';
+import { MenuAt } from '../ui/index.ts';
 import { usePlayedCards } from './played-cards.ts';
 import { ObjectLayerContext, useObjectLayer } from './object-layers/useObjectLayer.ts';
 import { useIsAboutPods } from './close-up.ts';
@@ -63,7 +64,9 @@ const MultiSelectBar = lazy(
     ),
   { skipsText: true },
 );
-const StageMenu = lazy(() => import('../kit/gestures/StageMenu.tsx').then((module) => module.StageMenu));
+const StageMenu = lazy(() => import('../kit/gestures/StageMenu.tsx').then((module) => module.StageMenu), {
+  needs: [MenuAt],
+});
 const LargeClusterOverlay = lazy(() =>
   import('./large-cluster/LargeClusterOverlay.tsx').then((module) => module.LargeClusterOverlay),
 );

@@ -1,7 +1,7 @@
 import { DropdownMenu as Radix } from 'radix-ui';
 import type { ReactNode } from 'react';
 import { MenuScroll } from './MenuScroll.tsx';
-import { openMenus, useMenuState, useOverlay } from './overlays.ts';
+import { openMenus, useMenuState, useOverlay, type Handover } from './overlays.ts';
 import { portalHost } from './portal-host.ts';
 
 /** A menu entry. `shortcut` is shown on the right, such as `Del`. */
@@ -30,13 +30,14 @@ export interface MenuProps {
   /** The button that opens it. */
   readonly children: ReactNode;
   readonly align?: 'start' | 'end';
-  readonly defaultOpen?: boolean;
 }
 
-export function Menu({ items, children, align = 'start', defaultOpen = false }: MenuProps) {
+export function Menu({ items, children, align = 'start', defaultOpen, ref }: MenuProps & Handover) {
   return (
     <Radix.Root modal={false} {...useMenuState(defaultOpen)}>
-      <Radix.Trigger asChild>{children}</Radix.Trigger>
+      <Radix.Trigger asChild ref={ref}>
+        {children}
+      </Radix.Trigger>
       <Radix.Portal container={portalHost()}>
         <Radix.Content className="card card--floating menu" align={align} sideOffset={6} collisionPadding={8}>
           <MenuScroll>

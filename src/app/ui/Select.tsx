@@ -1,6 +1,6 @@
 import { Select as Radix } from 'radix-ui';
 import { useState } from 'react';
-import { useMenuState } from './overlays.ts';
+import { useMenuState, type Handover } from './overlays.ts';
 import { portalHost } from './portal-host.ts';
 import { Icon } from './Icon.tsx';
 import { MenuScroll } from './MenuScroll.tsx';
@@ -20,19 +20,11 @@ export interface SelectProps {
   readonly className?: string;
   /** Shown when no option matches the value. */
   readonly placeholder?: string;
-  readonly defaultOpen?: boolean;
 }
 
 /** A dropdown for choosing one option, with the `combobox` role. */
-export function Select({
-  label,
-  value,
-  options,
-  onChange,
-  className = '',
-  placeholder,
-  defaultOpen = false,
-}: SelectProps) {
+export function Select(props: SelectProps & Handover) {
+  const { label, value, options, onChange, className = '', placeholder, defaultOpen, ref } = props;
   // Each option is a dozen components, so render them only on hover or focus. That is still in time for typeahead.
   const [reached, setReached] = useState(defaultOpen);
   const reach = (): void => setReached(true);
@@ -44,7 +36,13 @@ export function Select({
       onValueChange={onChange}
       onOpenChange={(next) => (reach(), onOpenChange(next))}
     >
-      <Radix.Trigger className={`button select ${className}`} aria-label={label} onFocus={reach} onPointerEnter={reach}>
+      <Radix.Trigger
+        ref={ref}
+        className={`button select ${className}`}
+        aria-label={label}
+        onFocus={reach}
+        onPointerEnter={reach}
+      >
         <Radix.Value placeholder={placeholder}>{options.find((option) => option.value === value)?.label}</Radix.Value>
         <Icon name="chevronDown" size={12} />
       </Radix.Trigger>

@@ -61,7 +61,8 @@ export function lazy<P extends object>(
   return Object.assign(Lazy, module);
 }
 
-let reportFailure = (error: unknown): void => {
+/** Tells the user that code couldn't be downloaded. */
+export let reportFailure = (error: unknown): void => {
   throw error;
 };
 

@@ -1,5 +1,5 @@
 // What lies over the page, so that the browser's Back button can close it.
-import { useEffectEvent, useLayoutEffect, useState } from 'react';
+import { useEffectEvent, useLayoutEffect, useState, type Ref } from 'react';
 import { createStore, type StoreApi } from 'zustand/vanilla';
 
 /** The functions that close what is open, the topmost last. */
@@ -19,6 +19,12 @@ export function useOverlay(overlays: Overlays, isOpen: boolean, onClose: () => v
     overlays.setState((all) => [...all, close], true);
     return () => overlays.setState((all) => all.filter((other) => other !== close), true);
   }, [overlays, isOpen]);
+}
+
+/** What a menu or select takes over from the button that stood in for it. `ref` is for its trigger. */
+export interface Handover {
+  readonly defaultOpen?: boolean;
+  readonly ref?: Ref<HTMLButtonElement>;
 }
 
 /** The props for the root of a Radix menu, select or popover that is listed in `openMenus`. */
