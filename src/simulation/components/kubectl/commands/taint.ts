@@ -1,3 +1,4 @@
+import type { Taint } from 'kubernetes-types/core/v1.d.ts';
 import type { KubeObject } from '../../../apimachinery/meta.ts';
 import { isStatusFailure } from '../../../apimachinery/status.ts';
 import { isQualifiedName, isValidLabelValue } from '../../../apimachinery/validation.ts';
@@ -8,12 +9,6 @@ import { dryRunOf, printChange } from '../change.ts';
 import type { Command } from '../command.ts';
 import { fail, type Failure, failWithAll, usage } from '../errors.ts';
 import { placeOf } from '../session.ts';
-
-interface Taint {
-  readonly key: string;
-  readonly value?: string;
-  readonly effect: string;
-}
 
 interface Changes {
   readonly add: readonly Taint[];

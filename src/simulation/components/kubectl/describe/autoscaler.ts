@@ -1,23 +1,13 @@
-import type { KubeObject } from '../../../apimachinery/meta.ts';
-import type { Process } from '../../../engine/index.ts';
-import type { Session } from '../session.ts';
-import type { DescribeContext } from './describer.ts';
+import type { MetricValueStatus } from 'kubernetes-types/autoscaling/v2.d.ts';
+import type { Describer } from './describer.ts';
 import { describeEvents } from './events.ts';
 import type { Lines } from './lines.ts';
 import { httpTime } from '../../../apimachinery/http-time.ts';
 
 /** Source: kubectl describe, describeHorizontalPodAutoscalerV2. */
-export function* describeAutoscaler(
-  session: Session,
-  object: KubeObject,
-  lines: Lines,
-  { showEvents }: DescribeContext,
-): Process<void> {
+export const describeAutoscaler: Describer = function* (session, object, lines, { showEvents }) {
   const { metadata, spec, status = {} } = object;
-  lines.line(`Name:\t${metadata.name}`);
-  lines.line(`Namespace:\t${metadata.namespace}`);
-  lines.labels(0, metadata.labels);
-  lines.annotations(metadata.annotations);
+  lines.header(metadata);
   lines.line(`CreationTimestamp:\t${httpTime(metadata.creationTimestamp)}`);
   lines.line(`Reference:\t${spec.scaleTargetRef.kind}/${spec.scaleTargetRef.name}`);
   lines.line('Metrics:\t( current / target )');
@@ -41,7 +31,7 @@ export function* describeAutoscaler(
       lines.at(1, `${one.type}\t${one.status}\t${one.reason}\t${one.message}`);
   }
   if (showEvents) yield* describeEvents(session, object, lines);
-}
+};
 
 interface Rules {
   readonly stabilizationWindowSeconds?: number;
@@ -62,17 +52,11 @@ function direction(name: string, rules: Rules | undefined, lines: Lines): void {
   }
 }
 
-interface Amounts {
-  readonly averageUtilization?: number;
-  readonly averageValue?: string;
-  readonly value?: string;
-}
-
 interface Source {
   readonly name?: string;
   readonly container?: string;
-  readonly target: Amounts;
-  readonly current?: Amounts;
+  readonly target: MetricValueStatus;
+  readonly current?: MetricValueStatus;
   readonly metric?: { readonly name: string; readonly selector?: object };
   readonly describedObject?: { readonly kind: string; readonly name: string };
 }
@@ -108,7 +92,7 @@ function metricText(metric: Metric, current: Metric | undefined): string {
   return `"${external.metric?.name}" (target ${average ? 'average ' : ''}value):\t${now ?? '<unknown>'} / ${external.target.averageValue ?? external.target.value}`;
 }
 
-function resourceText(what: string, { target }: Source, now: Amounts | undefined): string {
+function resourceText(what: string, { target }: Source, now: MetricValueStatus | undefined): string {
   if (target.averageUtilization === undefined)
     return `${what}:\t${now?.averageValue ?? '<unknown>'} / ${target.averageValue}`;
   const value =

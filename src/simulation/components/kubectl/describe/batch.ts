@@ -1,9 +1,7 @@
 import { selectorFromLabelSelector } from '../../../apimachinery/labels.ts';
 import type { KubeObject } from '../../../apimachinery/meta.ts';
 import { humanDuration, parseTime } from '../../../apimachinery/time.ts';
-import type { Process } from '../../../engine/index.ts';
-import type { Session } from '../session.ts';
-import type { DescribeContext } from './describer.ts';
+import type { Describer } from './describer.ts';
 import { describeEvents } from './events.ts';
 import type { Lines } from './lines.ts';
 import { describePodTemplate } from './pod-template.ts';
@@ -13,12 +11,7 @@ import { controlledBy } from './workload.ts';
 const orUnset = (value: unknown): string => (value === undefined || value === null ? '<unset>' : String(value));
 
 /** Source: kubectl describe, describeJob. */
-export function* describeJob(
-  session: Session,
-  object: KubeObject,
-  lines: Lines,
-  { showEvents }: DescribeContext,
-): Process<void> {
+export const describeJob: Describer = function* (session, object, lines, { showEvents }) {
   const { metadata, spec, status = {} } = object;
   lines.line(`Name:\t${metadata.name}`);
   lines.line(`Namespace:\t${metadata.namespace}`);
@@ -42,7 +35,7 @@ export function* describeJob(
   if (spec.completionMode === 'Indexed') lines.line(`Completed Indexes:\t${status.completedIndexes || '<none>'}`);
   describePodTemplate(spec.template, lines);
   if (showEvents) yield* describeEvents(session, object, lines);
-}
+};
 
 function times({ spec, status = {} }: KubeObject, lines: Lines): void {
   if (status.startTime) lines.line(`Start Time:\t${httpTime(status.startTime)}`);
@@ -53,18 +46,10 @@ function times({ spec, status = {} }: KubeObject, lines: Lines): void {
 }
 
 /** Source: kubectl describe, describeCronJob. */
-export function* describeCronJob(
-  session: Session,
-  object: KubeObject,
-  lines: Lines,
-  { showEvents }: DescribeContext,
-): Process<void> {
+export const describeCronJob: Describer = function* (session, object, lines, { showEvents }) {
   const { metadata, spec, status = {} } = object;
   const job = spec.jobTemplate.spec;
-  lines.line(`Name:\t${metadata.name}`);
-  lines.line(`Namespace:\t${metadata.namespace}`);
-  lines.labels(0, metadata.labels);
-  lines.annotations(metadata.annotations);
+  lines.header(metadata);
   lines.line(`Schedule:\t${spec.schedule}`);
   lines.line(`Concurrency Policy:\t${spec.concurrencyPolicy}`);
   lines.line(`Suspend:\t${spec.suspend === undefined ? '<unset>' : spec.suspend ? 'True' : 'False'}`);
@@ -82,4 +67,4 @@ export function* describeCronJob(
   const active = ((status.active ?? []) as readonly { name: string }[]).map(({ name }) => name);
   lines.line(`Active Jobs:\t${active.join(', ') || '<none>'}`);
   if (showEvents) yield* describeEvents(session, object, lines);
-}
+};

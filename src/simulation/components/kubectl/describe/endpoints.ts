@@ -1,7 +1,4 @@
-import type { KubeObject } from '../../../apimachinery/meta.ts';
-import type { Process } from '../../../engine/index.ts';
-import type { Session } from '../session.ts';
-import type { DescribeContext } from './describer.ts';
+import type { Describer } from './describer.ts';
 import { describeEvents } from './events.ts';
 import type { Lines } from './lines.ts';
 
@@ -24,17 +21,9 @@ function ports(list: readonly Port[], indent: string, lines: Lines): void {
 }
 
 /** Source: kubectl describe, describeEndpoints. */
-export function* describeEndpoints(
-  session: Session,
-  object: KubeObject,
-  lines: Lines,
-  { showEvents }: DescribeContext,
-): Process<void> {
+export const describeEndpoints: Describer = function* (session, object, lines, { showEvents }) {
   const { metadata } = object;
-  lines.line(`Name:\t${metadata.name}`);
-  lines.line(`Namespace:\t${metadata.namespace}`);
-  lines.labels(0, metadata.labels);
-  lines.annotations(metadata.annotations);
+  lines.header(metadata);
   lines.line('Subsets:');
   for (const { addresses = [], notReadyAddresses = [], ports: list = [] } of (object.subsets ??
     []) as readonly Subset[]) {
@@ -44,7 +33,7 @@ export function* describeEndpoints(
     lines.line();
   }
   if (showEvents) yield* describeEvents(session, object, lines);
-}
+};
 
 interface Endpoint {
   readonly addresses: readonly string[];
@@ -56,17 +45,9 @@ interface Endpoint {
 }
 
 /** Source: kubectl describe, describeEndpointSliceV1. */
-export function* describeEndpointSlice(
-  session: Session,
-  object: KubeObject,
-  lines: Lines,
-  { showEvents }: DescribeContext,
-): Process<void> {
+export const describeEndpointSlice: Describer = function* (session, object, lines, { showEvents }) {
   const { metadata } = object;
-  lines.line(`Name:\t${metadata.name}`);
-  lines.line(`Namespace:\t${metadata.namespace}`);
-  lines.labels(0, metadata.labels);
-  lines.annotations(metadata.annotations);
+  lines.header(metadata);
   lines.line(`AddressType:\t${object.addressType}`);
   const list = (object.ports ?? []) as readonly Port[];
   if (list.length === 0) lines.line('Ports: <unset>');
@@ -75,7 +56,7 @@ export function* describeEndpointSlice(
   lines.line(endpoints.length === 0 ? 'Endpoints: <none>' : 'Endpoints:');
   for (const endpoint of endpoints) one(endpoint, lines);
   if (showEvents) yield* describeEvents(session, object, lines);
-}
+};
 
 function one({ addresses, conditions, hostname, targetRef, nodeName, zone }: Endpoint, lines: Lines): void {
   lines.at(1, `- Addresses:\t${addresses.join(',') || '<none>'}`);
@@ -88,12 +69,7 @@ function one({ addresses, conditions, hostname, targetRef, nodeName, zone }: End
 }
 
 /** Source: kubectl describe, describeIngressClassV1. */
-export function* describeIngressClass(
-  session: Session,
-  object: KubeObject,
-  lines: Lines,
-  { showEvents }: DescribeContext,
-): Process<void> {
+export const describeIngressClass: Describer = function* (session, object, lines, { showEvents }) {
   const { metadata, spec } = object;
   lines.line(`Name:\t${metadata.name}`);
   lines.labels(0, metadata.labels);
@@ -107,4 +83,4 @@ export function* describeIngressClass(
     lines.at(1, `Name:\t${parameters.name}`);
   }
   if (showEvents) yield* describeEvents(session, object, lines);
-}
+};

@@ -1,18 +1,10 @@
 import { sortedEntries } from '../printers/json.ts';
-import type { KubeObject } from '../../../apimachinery/meta.ts';
-import type { Process } from '../../../engine/index.ts';
-import type { Session } from '../session.ts';
-import type { DescribeContext } from './describer.ts';
+import type { Describer } from './describer.ts';
 import { describeEvents } from './events.ts';
 import type { Lines } from './lines.ts';
 
 /** Describes any kind without its own describer, field by field. Source: kubectl describe, genericDescriber. */
-export function* describeGeneric(
-  session: Session,
-  object: KubeObject,
-  lines: Lines,
-  { showEvents }: DescribeContext,
-): Process<void> {
+export const describeGeneric: Describer = function* (session, object, lines, { showEvents }) {
   const { metadata, apiVersion, kind, ...rest } = object;
   const { name, namespace, labels, annotations, managedFields, ...more } = metadata;
   void managedFields;
@@ -23,7 +15,7 @@ export function* describeGeneric(
   const all = { apiVersion, kind, metadata: more, ...rest };
   for (const [field, value] of sortedEntries(all)) printField(field, value, 0, lines);
   if (showEvents) yield* describeEvents(session, object, lines);
-}
+};
 
 function printField(field: string, value: unknown, level: number, lines: Lines): void {
   const title = smartLabel(field);

@@ -1,4 +1,5 @@
 import { compareStrings } from '../../../apimachinery/equality.ts';
+import type { KubeObject } from '../../../apimachinery/meta.ts';
 
 /** Collects a description: tab-separated cells, two spaces per level. Source: kubectl describe, PrefixWriter. */
 export class Lines {
@@ -46,6 +47,14 @@ export class Lines {
     if (entries.length === 0) return this.raw('Annotations:\t<none>\n');
     this.raw('Annotations:\t');
     entries.forEach(([key, value], i) => this.raw(`${i === 0 ? '' : '\t'}${annotationText(key, value)}`));
+  }
+
+  /** The lines that most descriptions of namespaced objects start with. */
+  header({ name, namespace, labels, annotations }: KubeObject['metadata']): void {
+    this.line(`Name:\t${name}`);
+    this.line(`Namespace:\t${namespace}`);
+    this.labels(0, labels);
+    this.annotations(annotations);
   }
 }
 

@@ -4,7 +4,7 @@ import { isStatusFailure } from '../../../apimachinery/status.ts';
 import type { Process } from '../../../engine/index.ts';
 import { builtIn } from '../arguments/mapping.ts';
 import type { Session } from '../session.ts';
-import type { DescribeContext } from './describer.ts';
+import type { Describer } from './describer.ts';
 import { describeEvents } from './events.ts';
 import type { Lines } from './lines.ts';
 
@@ -19,12 +19,7 @@ interface Rule {
 }
 
 /** Source: kubectl describe, describeIngressV1. */
-export function* describeIngress(
-  session: Session,
-  object: KubeObject,
-  lines: Lines,
-  { showEvents }: DescribeContext,
-): Process<void> {
+export const describeIngress: Describer = function* (session, object, lines, { showEvents }) {
   const { metadata, spec, status } = object;
   lines.line(`Name:\t${metadata.name}`);
   lines.labels(0, metadata.labels);
@@ -55,7 +50,7 @@ export function* describeIngress(
     lines.at(1, `*\t*\t${fallback ? yield* backendText(session, metadata.namespace!, fallback) : '<default>'}`);
   lines.annotations(metadata.annotations);
   if (showEvents) yield* describeEvents(session, object, lines);
-}
+};
 
 function* describeRule(session: Session, namespace: string, rule: Rule, lines: Lines): Process<void> {
   if (!rule.http) return;

@@ -1,3 +1,4 @@
+import type { Taint } from 'kubernetes-types/core/v1.d.ts';
 import { compareStrings } from '../../../apimachinery/equality.ts';
 import type { KubeObject } from '../../../apimachinery/meta.ts';
 import { milliValue } from '../../../apimachinery/quantity.ts';
@@ -7,19 +8,14 @@ import { isStandardContainerResource } from '../../../kinds/core/resource-names.
 import { builtIn } from '../arguments/mapping.ts';
 import type { Session } from '../session.ts';
 import { humanDuration, parseTime } from '../../../apimachinery/time.ts';
-import type { DescribeContext } from './describer.ts';
+import type { Describer } from './describer.ts';
 import { describeEvents } from './events.ts';
 import type { Lines } from './lines.ts';
 import { totalsOf } from './pod-resources.ts';
 import { httpTime } from '../../../apimachinery/http-time.ts';
 
 /** Source: kubectl describe, describeNode. */
-export function* describeNode(
-  session: Session,
-  node: KubeObject,
-  lines: Lines,
-  { showEvents }: DescribeContext,
-): Process<void> {
+export const describeNode: Describer = function* (session, node, lines, { showEvents }) {
   const { metadata, spec = {}, status = {} } = node;
   lines.line(`Name:\t${metadata.name}`);
   lines.line(`Roles:\t${rolesOf(node)}`);
@@ -43,7 +39,7 @@ export function* describeNode(
   if (spec.providerID) lines.line(`ProviderID:\t${spec.providerID}`);
   yield* pods(session, node, lines);
   if (showEvents) yield* describeEvents(session, node, lines, [metadata.uid ?? '', metadata.name ?? '']);
-}
+};
 
 const ROLE = 'node-role.kubernetes.io/';
 
@@ -52,12 +48,6 @@ function rolesOf({ metadata }: KubeObject): string {
     .filter((key) => key.startsWith(ROLE) && key.length > ROLE.length)
     .map((key) => key.slice(ROLE.length));
   return roles.length === 0 ? '<none>' : roles.sort(compareStrings).join(',');
-}
-
-interface Taint {
-  readonly key: string;
-  readonly value?: string;
-  readonly effect: string;
 }
 
 function taints(list: readonly Taint[] | undefined, lines: Lines): void {

@@ -2,10 +2,9 @@ import type { ResourceRequirements } from 'kubernetes-types/core/v1.d.ts';
 import { compareStrings } from '../../../apimachinery/equality.ts';
 import { controllerOf, type KubeObject } from '../../../apimachinery/meta.ts';
 import { humanDuration, parseTime } from '../../../apimachinery/time.ts';
-import type { Process } from '../../../engine/index.ts';
 import type { Session } from '../session.ts';
 import { describeContainers } from './containers.ts';
-import type { DescribeContext } from './describer.ts';
+import type { Describer } from './describer.ts';
 import { describeEvents } from './events.ts';
 import type { Lines } from './lines.ts';
 import { describeSpread } from './pod-template.ts';
@@ -14,12 +13,7 @@ import { describeTolerations } from './tolerations.ts';
 import { describeVolumes } from './volumes.ts';
 
 /** Source: kubectl describe, describePod. */
-export function* describePod(
-  session: Session,
-  pod: KubeObject,
-  lines: Lines,
-  { showEvents }: DescribeContext,
-): Process<void> {
+export const describePod: Describer = function* (session, pod, lines, { showEvents }) {
   const { metadata, spec, status } = pod;
   identity(pod, lines);
   if (status?.startTime) lines.line(`Start Time:\t${httpTime(status.startTime)}`);
@@ -54,7 +48,7 @@ export function* describePod(
   describeTolerations(spec.tolerations, lines, 0);
   if (spec.topologySpreadConstraints?.length > 0) describeSpread(spec.topologySpreadConstraints, lines, 0);
   if (showEvents) yield* describeEvents(session, pod, lines);
-}
+};
 
 function identity({ metadata, spec, status }: KubeObject, lines: Lines): void {
   lines.line(`Name:\t${metadata.name}`);

@@ -3,7 +3,7 @@ import { selectorFromLabelSelector } from '../../../apimachinery/labels.ts';
 import type { KubeObject } from '../../../apimachinery/meta.ts';
 import type { Process } from '../../../engine/index.ts';
 import type { Session } from '../session.ts';
-import type { DescribeContext } from './describer.ts';
+import type { Describer } from './describer.ts';
 import { describeEvents } from './events.ts';
 import type { Lines } from './lines.ts';
 
@@ -33,12 +33,7 @@ export function limitRows({ spec }: KubeObject): string[] {
 }
 
 /** Source: kubectl describe, describePodDisruptionBudgetV1. */
-export function* describeBudget(
-  session: Session,
-  object: KubeObject,
-  lines: Lines,
-  { showEvents }: DescribeContext,
-): Process<void> {
+export const describeBudget: Describer = function* (session, object, lines, { showEvents }) {
   const { metadata, spec, status = {} } = object;
   lines.line(`Name:\t${metadata.name}`);
   lines.line(`Namespace:\t${metadata.namespace}`);
@@ -51,15 +46,10 @@ export function* describeBudget(
   lines.line(`    Desired:\t${status.desiredHealthy ?? 0}`);
   lines.line(`    Total:\t${status.expectedPods ?? 0}`);
   if (showEvents) yield* describeEvents(session, object, lines);
-}
+};
 
 /** Source: kubectl describe, describePriorityClass. */
-export function* describePriorityClass(
-  session: Session,
-  object: KubeObject,
-  lines: Lines,
-  { showEvents }: DescribeContext,
-): Process<void> {
+export const describePriorityClass: Describer = function* (session, object, lines, { showEvents }) {
   lines.line(`Name:\t${object.metadata.name}`);
   lines.line(`Value:\t${object.value}`);
   lines.line(`GlobalDefault:\t${Boolean(object.globalDefault)}`);
@@ -68,4 +58,4 @@ export function* describePriorityClass(
   const annotations = sortedEntries(object.metadata.annotations).map(([key, value]) => `${key}=${value}`);
   lines.line(`Annotations:\t${annotations.join(',') || '<none>'}`);
   if (showEvents) yield* describeEvents(session, object, lines);
-}
+};

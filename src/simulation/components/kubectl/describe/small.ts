@@ -6,7 +6,7 @@ import { isStatusFailure } from '../../../apimachinery/status.ts';
 import type { Process } from '../../../engine/index.ts';
 import { builtIn } from '../arguments/mapping.ts';
 import type { Session } from '../session.ts';
-import type { DescribeContext } from './describer.ts';
+import type { Describer } from './describer.ts';
 import { describeEvents } from './events.ts';
 import type { Lines } from './lines.ts';
 import { limitRows } from './policy.ts';
@@ -19,12 +19,7 @@ function identity({ metadata }: KubeObject, lines: Lines): void {
 }
 
 /** Source: kubectl describe, describeConfigMap. */
-export function* describeConfigMap(
-  session: Session,
-  object: KubeObject,
-  lines: Lines,
-  { showEvents }: DescribeContext,
-): Process<void> {
+export const describeConfigMap: Describer = function* (session, object, lines, { showEvents }) {
   identity(object, lines);
   lines.raw('\nData\n====\n');
   for (const [key, value] of sortedEntries<string>(object.data)) lines.raw(`${key}:\n----\n${value}\n\n`);
@@ -33,7 +28,7 @@ export function* describeConfigMap(
     lines.raw(`${key}: ${decodedLength(value)} bytes\n`);
   lines.raw('\n');
   if (showEvents) yield* describeEvents(session, object, lines);
-}
+};
 
 /** Returns the decoded size of base64 text in bytes. */
 const decodedLength = (text: string): number => Math.floor((text.replace(/=+$/, '').length * 3) / 4);
@@ -49,12 +44,7 @@ export function* describeSecret(_session: Session, object: KubeObject, lines: Li
 }
 
 /** Source: kubectl describe, describeService. */
-export function* describeService(
-  session: Session,
-  object: KubeObject,
-  lines: Lines,
-  { showEvents }: DescribeContext,
-): Process<void> {
+export const describeService: Describer = function* (session, object, lines, { showEvents }) {
   const { spec, status, metadata } = object;
   identity(object, lines);
   lines.line(`Selector:\t${selectorFromSet(spec.selector ?? {}).toString() || '<none>'}`);
@@ -83,7 +73,7 @@ export function* describeService(
   if (spec.trafficDistribution && session.release.has('PreferSameTrafficDistribution'))
     lines.line(`Traffic Distribution:\t${spec.trafficDistribution}`);
   if (showEvents) yield* describeEvents(session, object, lines);
-}
+};
 
 interface Port {
   readonly name?: string;
@@ -119,12 +109,7 @@ function endpointsText(port: Port, slices: readonly KubeObject[]): string {
 }
 
 /** Source: kubectl describe, describeServiceAccount. */
-export function* describeServiceAccount(
-  session: Session,
-  object: KubeObject,
-  lines: Lines,
-  { showEvents }: DescribeContext,
-): Process<void> {
+export const describeServiceAccount: Describer = function* (session, object, lines, { showEvents }) {
   identity(object, lines);
   const secrets = yield* session.list(builtIn('', 'secrets'), object.metadata.namespace!);
   const known = new Set(
@@ -141,7 +126,7 @@ export function* describeServiceAccount(
   lines.line(`Mountable secrets:\t${names(object.secrets)}`);
   lines.line(`Tokens:\t${tokens.sort(compareStrings).join('\n\t') || '<none>'}`);
   if (showEvents) yield* describeEvents(session, object, lines);
-}
+};
 
 const isTokenOf = ({ type, metadata }: KubeObject, account: KubeObject): boolean =>
   type === 'kubernetes.io/service-account-token' &&

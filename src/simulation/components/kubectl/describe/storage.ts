@@ -4,7 +4,7 @@ import { compareStrings, sortedEntries } from '../../../apimachinery/equality.ts
 import type { Process } from '../../../engine/index.ts';
 import { builtIn } from '../arguments/mapping.ts';
 import type { Session } from '../session.ts';
-import type { DescribeContext } from './describer.ts';
+import type { Describer } from './describer.ts';
 import { describeEvents } from './events.ts';
 import type { Lines } from './lines.ts';
 import { volumeText } from './volumes.ts';
@@ -25,12 +25,7 @@ function modesText(list: readonly string[] | undefined): string {
 const finalizersText = ({ metadata }: KubeObject): string => `[${(metadata.finalizers ?? []).join(' ')}]`;
 
 /** Source: kubectl describe, describePVC. */
-export function* describeClaim(
-  session: Session,
-  object: KubeObject,
-  lines: Lines,
-  { showEvents }: DescribeContext,
-): Process<void> {
+export const describeClaim: Describer = function* (session, object, lines, { showEvents }) {
   const { metadata, spec, status = {} } = object;
   const bound = Boolean(spec.volumeName);
   lines.line(`Name:\t${metadata.name}`);
@@ -51,7 +46,7 @@ export function* describeClaim(
   if (spec.dataSource) dataSource(spec.dataSource as DataSource, lines);
   yield* usedBy(session, object, lines);
   if (showEvents) yield* describeEvents(session, object, lines);
-}
+};
 
 interface DataSource {
   readonly apiGroup?: string;
@@ -82,12 +77,7 @@ const claimsOf = ({ spec }: KubeObject): (string | undefined)[] =>
   );
 
 /** Source: kubectl describe, describePersistentVolume. */
-export function* describeVolume(
-  session: Session,
-  object: KubeObject,
-  lines: Lines,
-  { showEvents }: DescribeContext,
-): Process<void> {
+export const describeVolume: Describer = function* (session, object, lines, { showEvents }) {
   const { metadata, spec, status = {} } = object;
   lines.line(`Name:\t${metadata.name}`);
   lines.labels(0, metadata.labels);
@@ -105,15 +95,10 @@ export function* describeVolume(
   lines.line('Source:');
   lines.raw(volumeText(spec, true));
   if (showEvents) yield* describeEvents(session, object, lines);
-}
+};
 
 /** Source: kubectl describe, describeStorageClass. */
-export function* describeStorageClass(
-  session: Session,
-  object: KubeObject,
-  lines: Lines,
-  { showEvents }: DescribeContext,
-): Process<void> {
+export const describeStorageClass: Describer = function* (session, object, lines, { showEvents }) {
   const { metadata } = object;
   const pairs = (map: Readonly<Record<string, string>> | undefined): string =>
     sortedEntries(map)
@@ -134,7 +119,7 @@ export function* describeStorageClass(
   if (object.volumeBindingMode) lines.line(`VolumeBindingMode:\t${object.volumeBindingMode}`);
   if (object.allowedTopologies) topologies(object.allowedTopologies as readonly Topology[], lines);
   if (showEvents) yield* describeEvents(session, object, lines);
-}
+};
 
 interface Topology {
   readonly matchLabelExpressions?: readonly { readonly key: string; readonly values: readonly string[] }[];

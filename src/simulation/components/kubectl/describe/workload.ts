@@ -6,7 +6,7 @@ import type { Process } from '../../../engine/index.ts';
 import { builtIn } from '../arguments/mapping.ts';
 import { replicaSetsOf } from '../commands/rollout/workloads.ts';
 import type { Session } from '../session.ts';
-import type { DescribeContext } from './describer.ts';
+import type { Describer } from './describer.ts';
 import { describeEvents } from './events.ts';
 import type { Lines } from './lines.ts';
 import { describePodTemplate } from './pod-template.ts';
@@ -24,12 +24,7 @@ const selectorText = (object: KubeObject): string => {
 const n = (value: unknown): number => (value as number | undefined) ?? 0;
 
 /** Source: kubectl describe, describeDeployment. */
-export function* describeDeployment(
-  session: Session,
-  object: KubeObject,
-  lines: Lines,
-  { showEvents }: DescribeContext,
-): Process<void> {
+export const describeDeployment: Describer = function* (session, object, lines, { showEvents }) {
   const { metadata, spec, status = {} } = object;
   lines.line(`Name:\t${metadata.name}`);
   lines.line(`Namespace:\t${metadata.namespace}`);
@@ -49,7 +44,7 @@ export function* describeDeployment(
   describeConditions(status.conditions, lines);
   yield* describeReplicaSets(session, object, lines);
   if (showEvents) yield* describeEvents(session, object, lines);
-}
+};
 
 function describeConditions(
   conditions: readonly { type: string; status: string; reason?: string }[] | undefined,
@@ -94,12 +89,7 @@ function setsText(sets: readonly KubeObject[]): string {
 }
 
 /** ReplicaSets and ReplicationControllers. Source: kubectl describe, describeReplicaSet. */
-export function* describeReplicaSet(
-  session: Session,
-  object: KubeObject,
-  lines: Lines,
-  { showEvents }: DescribeContext,
-): Process<void> {
+export const describeReplicaSet: Describer = function* (session, object, lines, { showEvents }) {
   const { metadata, spec, status = {} } = object;
   lines.line(`Name:\t${metadata.name}`);
   lines.line(`Namespace:\t${metadata.namespace}`);
@@ -112,7 +102,7 @@ export function* describeReplicaSet(
   describePodTemplate(spec.template, lines);
   describeConditions(status.conditions, lines);
   if (showEvents) yield* describeEvents(session, object, lines);
-}
+};
 
 export function controlledBy(object: KubeObject, lines: Lines): void {
   const owner = controllerOf(object);
@@ -130,12 +120,7 @@ function* podsStatus(session: Session, owner: KubeObject, lines: Lines): Process
 }
 
 /** Source: kubectl describe, describeDaemonSet. */
-export function* describeDaemonSet(
-  session: Session,
-  object: KubeObject,
-  lines: Lines,
-  { showEvents }: DescribeContext,
-): Process<void> {
+export const describeDaemonSet: Describer = function* (session, object, lines, { showEvents }) {
   const { metadata, spec, status = {} } = object;
   lines.line(`Name:\t${metadata.name}`);
   if (session.release.has('DescribesDaemonSetNamespace')) lines.line(`Namespace:\t${metadata.namespace}`);
@@ -151,15 +136,10 @@ export function* describeDaemonSet(
   yield* podsStatus(session, object, lines);
   describePodTemplate(spec.template, lines);
   if (showEvents) yield* describeEvents(session, object, lines);
-}
+};
 
 /** Source: kubectl describe, describeStatefulSet. */
-export function* describeStatefulSet(
-  session: Session,
-  object: KubeObject,
-  lines: Lines,
-  { showEvents }: DescribeContext,
-): Process<void> {
+export const describeStatefulSet: Describer = function* (session, object, lines, { showEvents }) {
   const { metadata, spec, status = {} } = object;
   lines.line(`Name:\t${metadata.name}`);
   lines.line(`Namespace:\t${metadata.namespace}`);
@@ -178,7 +158,7 @@ export function* describeStatefulSet(
   describePodTemplate(spec.template, lines);
   volumeClaims(spec.volumeClaimTemplates, lines);
   if (showEvents) yield* describeEvents(session, object, lines);
-}
+};
 
 function volumeClaims(templates: readonly KubeObject[] | undefined, lines: Lines): void {
   if (!templates || templates.length === 0) return lines.line('Volume Claims:\t<none>');

@@ -10,7 +10,7 @@ import { absolute, loadKustomization, notFound, documentsOf, readBelow, refuseRe
 import { renamed } from './names.ts';
 import { byKind } from './order.ts';
 import { patched } from './patches.ts';
-import type { Kustomization, Workspace } from './plan.ts';
+import type { Kustomization, Workspace, Transformer } from './plan.ts';
 import { replaced } from './replacements.ts';
 import { idOf, idsOf, idText, type Resource } from './resource.ts';
 import { annotated, checkReplicas, withImages, withNamespace, withReplicas } from './transform.ts';
@@ -97,12 +97,7 @@ function added(session: Workspace, known: readonly Resource[], more: readonly Re
   return all;
 }
 
-function transformed(
-  session: Workspace,
-  folder: string,
-  plan: Kustomization,
-  resources: readonly Resource[],
-): readonly Resource[] {
+const transformed: Transformer = (session, folder, plan, resources) => {
   const isLenient = session.leniency?.skipsKustomizeFields;
   const before = patched(session, folder, plan, resources);
   if (!isLenient) checkReplicas(plan, before);
@@ -117,7 +112,7 @@ function transformed(
       : `${plan.namePrefix ?? ''}${object.metadata.name}${plan.nameSuffix ?? ''}`,
   );
   return replaced(session, folder, plan, named);
-}
+};
 
 /** Kinds whose names are never given a prefix or suffix. */
 const nameless = ['CustomResourceDefinition', 'APIService', 'Namespace'];

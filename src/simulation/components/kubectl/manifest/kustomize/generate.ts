@@ -2,16 +2,11 @@ import { configMapFields } from '../config-map-fields.ts';
 import { encodeBase64 } from '../../../../apimachinery/base64.ts';
 import { fail } from '../../errors.ts';
 import { readBelow } from './load.ts';
-import type { Generator, GeneratorOptions, Kustomization, Target, Workspace } from './plan.ts';
+import type { Generator, GeneratorOptions, Kustomization, Target, Workspace, Transformer } from './plan.ts';
 import { hasId, idOf, idsOf, type Resource } from './resource.ts';
 
 /** Adds the generators' objects. With `behavior`, a generator changes an object that a base already has. */
-export function withGenerated(
-  session: Workspace,
-  folder: string,
-  plan: Kustomization,
-  resources: readonly Resource[],
-): readonly Resource[] {
+export const withGenerated: Transformer = (session, folder, plan, resources) => {
   return [
     ...(plan.configMapGenerator ?? []).map((one) => [one, 'ConfigMap'] as const),
     ...(plan.secretGenerator ?? []).map((one) => [one, 'Secret'] as const),
@@ -19,7 +14,7 @@ export function withGenerated(
     const made = generate(session, folder, plan, generator, kind);
     return session.leniency?.skipsKustomizeFields ? [...list, made] : absorbed(list, made, generator.behavior);
   }, resources);
-}
+};
 
 /** Source: kustomize api/resmap/reswrangler.go, appendReplaceOrMerge. */
 function absorbed(resources: readonly Resource[], made: Resource, behavior = ''): readonly Resource[] {

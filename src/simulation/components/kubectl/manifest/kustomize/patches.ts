@@ -6,16 +6,11 @@ import { isStatusFailure, type Status } from '../../../../apimachinery/status.ts
 import { fail } from '../../errors.ts';
 import { readYaml } from '../../../../../yaml/index.ts';
 import { documentsOf, readBelow } from './load.ts';
-import type { Kustomization, Patch, Target, Workspace } from './plan.ts';
+import type { Patch, Target, Transformer } from './plan.ts';
 import { hasId, ID_FIELDS, idOf, idsOf, idText, matchesSelectors, type Resource } from './resource.ts';
 
 /** Applies the kustomization's patches in order, each to all of its targets. */
-export function patched(
-  session: Workspace,
-  folder: string,
-  plan: Kustomization,
-  resources: readonly Resource[],
-): readonly Resource[] {
+export const patched: Transformer = (session, folder, plan, resources) => {
   const merges = (plan.patchesStrategicMerge ?? []).map((one): Patch =>
     one.includes('\n') ? { patch: one } : { path: one },
   );
@@ -34,7 +29,7 @@ export function patched(
     else list = applyOne(list, text, one.target);
   }
   return list;
-}
+};
 
 function applyOne(resources: readonly Resource[], text: string, target: Target | undefined): readonly Resource[] {
   const source = readYaml(text);

@@ -1,4 +1,5 @@
 import type { Session } from '../../session.ts';
+import type { Resource } from './resource.ts';
 
 /** The files that a build reads, and where its warnings go. */
 export type Workspace = Pick<Session, 'err'> &
@@ -112,3 +113,11 @@ export const deprecated: readonly (readonly [keyof Kustomization, string])[] = [
   ['patchesJson6902', 'patches'],
   ['patchesStrategicMerge', 'patches'],
 ];
+
+/** One step of a build. It applies a part of the kustomization in `folder` to the resources. */
+export type Transformer = (
+  session: Workspace,
+  folder: string,
+  plan: Kustomization,
+  resources: readonly Resource[],
+) => readonly Resource[];

@@ -3,18 +3,13 @@ import type { KubeObject } from '../../../../apimachinery/meta.ts';
 import { fail } from '../../errors.ts';
 import { changeAt, isScalar, splitFieldPath, valueAt } from './field-path.ts';
 import { absolute, decodeStrictly, notFound, readBelow } from './load.ts';
-import type { FieldOptions, Kustomization, Replacement, ReplacementTarget, Target, Workspace } from './plan.ts';
+import type { FieldOptions, Replacement, ReplacementTarget, Target, Workspace, Transformer } from './plan.ts';
 import { hasId, ID_FIELDS, idText, matchesSelectors, type Resource } from './resource.ts';
 
 const DEFAULT_PATH = 'metadata.name';
 
 /** Copies fields between objects, in order. Source: kustomize api/filters/replacement. */
-export function replaced(
-  session: Workspace,
-  folder: string,
-  plan: Kustomization,
-  resources: readonly Resource[],
-): readonly Resource[] {
+export const replaced: Transformer = (session, folder, plan, resources) => {
   return (plan.replacements ?? [])
     .flatMap((one) => (one.path ? loadReplacements(session, folder, one) : [one]))
     .reduce((list, { source, targets }) => {
@@ -22,7 +17,7 @@ export function replaced(
       const value = sourceValue(list, source);
       return targets.reduce((sofar, target) => copyTo(sofar, target, value), list);
     }, resources);
-}
+};
 
 /** A file has one replacement or a list of them. */
 function loadReplacements(session: Workspace, folder: string, { path, source, targets }: Replacement): Replacement[] {
