@@ -81,7 +81,7 @@ export const importTable: readonly Room[] = [
   { room: 'simulation/client-go', mayImport: [...ground, 'simulation/kinds'], typesOnly: shown, packages: types },
   {
     room: 'simulation/components/etcd',
-    mayImport: ['simulation/engine', 'simulation/contracts'],
+    mayImport: ['simulation/engine', 'simulation/contracts', 'simulation/loading'],
     typesOnly: shown,
     packages: [],
   },

@@ -67,6 +67,85 @@ spec:
           properties:
             color: { type: string, pattern: '^b', x-kubernetes-validations: [{ rule: 'self.size() > 2' }] }`;
 
+const object = (apiVersion: string, kind: string, rest: string): SimulationCommand =>
+  apply(`---\n{ apiVersion: ${apiVersion}, kind: ${kind}, metadata: { name: a }, ${rest} }`);
+const workload =
+  'selector: { matchLabels: { app: a } }, template: { metadata: { labels: { app: a } }, spec: { containers: [{ name: a, image: nginx }] } }';
+const storage = 'accessModes: [ReadWriteOnce]';
+const podRules = "[{ apiGroups: [''], apiVersions: [v1], operations: [CREATE], resources: [pods] }]";
+const runPod = kubectl('run b --image=nginx');
+
+const [validation, controllers, features] = ['more validation', 'more controllers', 'more API features'];
+const extensions = [features, 'CRD validation', 'CEL', 'regular expressions'];
+
+/** Each of these is the first in its run to need its modules, so none can rely on another kind's download. */
+const firstUses: readonly (readonly [name: string, loads: readonly string[], ...commands: SimulationCommand[]])[] = [
+  ['a Job', [validation, controllers], kubectl('create job a --image=nginx')],
+  ['a StatefulSet', [validation, controllers], object('apps/v1', 'StatefulSet', `spec: { ${workload} }`)],
+  ['a DaemonSet', [controllers], object('apps/v1', 'DaemonSet', `spec: { ${workload} }`)],
+  ['a PodDisruptionBudget', [controllers], kubectl('create pdb a --selector=app=a --min-available=1')],
+  [
+    'an HPA',
+    [validation, controllers],
+    object(
+      'autoscaling/v1',
+      'HorizontalPodAutoscaler',
+      'spec: { maxReplicas: 2, scaleTargetRef: { kind: Deployment, name: a } }',
+    ),
+  ],
+  [
+    'a PVC',
+    [validation, controllers],
+    object('v1', 'PersistentVolumeClaim', `spec: { ${storage}, resources: { requests: { storage: 1Gi } } }`),
+  ],
+  [
+    'a PersistentVolume',
+    [validation, controllers],
+    object('v1', 'PersistentVolume', `spec: { ${storage}, capacity: { storage: 1Gi }, hostPath: { path: /a } }`),
+  ],
+  ['an Ingress', [validation], kubectl('create ingress a --rule=a/=a:80')],
+  ['a deleted namespace', [controllers], kubectl('create namespace a'), runPod, kubectl('delete namespace a')],
+  [
+    'a LimitRange',
+    [validation, features],
+    object('v1', 'LimitRange', 'spec: { limits: [{ type: Container, max: { cpu: 1 } }] }'),
+    kubectl('get pods'),
+    runPod,
+  ],
+  ['a ResourceQuota', [validation, features], kubectl('create quota a --hard=pods=1'), kubectl('get pods'), runPod],
+  [
+    'Pod Security',
+    [features],
+    kubectl('label namespace default pod-security.kubernetes.io/enforce=restricted'),
+    kubectl('get pods'),
+    runPod,
+  ],
+  [
+    'a webhook',
+    extensions,
+    object(
+      'admissionregistration.k8s.io/v1',
+      'ValidatingWebhookConfiguration',
+      `webhooks: [{ name: a.example.com, sideEffects: None, admissionReviewVersions: [v1], clientConfig: { service: { namespace: a, name: a } }, rules: ${podRules} }]`,
+    ),
+    kubectl('get pods'),
+    runPod,
+  ],
+  [
+    'server-side apply',
+    [features],
+    kubectl(`create configmap a`),
+    kubectl('get pods'),
+    {
+      type: 'kubectl',
+      line: 'apply --server-side -f -',
+      stdin: 'apiVersion: v1\nkind: ConfigMap\nmetadata: { name: a }',
+    },
+  ],
+  ['a changed pod', [validation], runPod, kubectl('get pods'), kubectl('label pod b a=a')],
+  ['an access review', [features, 'more kubectl commands'], kubectl('auth can-i get pods')],
+];
+
 const containers = ['container tools', 'container images'];
 const everyProgram = [...containers, 'shell', 'Python', 'JavaScript', 'regular expressions', 'nginx notes'];
 const named = (name: string): Scenario => scenarios.find((one) => one.name === name)!;
@@ -91,6 +170,8 @@ export const lazyScenarios: readonly LazyScenario[] = [
       'field order',
       'kubeadm',
       'component configuration',
+      controllers,
+      features,
       'kubectl',
       ...containers,
       'add-ons',
@@ -118,7 +199,7 @@ export const lazyScenarios: readonly LazyScenario[] = [
   ),
   scenario(
     'a custom resource',
-    ['kubectl', 'CRD validation', 'CEL', 'regular expressions'],
+    ['kubectl', ...extensions],
     [
       apply(definition),
       kubectl('get crd'),
@@ -166,7 +247,7 @@ spec:
   ),
   scenario(
     'a CronJob whose schedule changes, with kube-proxy in IPVS mode',
-    ['kubectl', 'cron schedules', 'proxy modes'],
+    ['kubectl', validation, controllers, 'cron schedules', 'proxy modes'],
     [
       apply(`apiVersion: batch/v1
 kind: CronJob
@@ -180,7 +261,7 @@ spec:
   ),
   scenario(
     'a NetworkPolicy',
-    ['newer fields', 'kubectl', 'NetworkPolicies'],
+    ['newer fields', 'kubectl', validation, 'NetworkPolicies'],
     [
       apply(
         '---\n{ apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: { name: a }, spec: { podSelector: {} } }',
@@ -214,6 +295,8 @@ spec:
       'terminal',
       'kubeadm',
       'kubectl',
+      controllers,
+      features,
       'more kubectl commands',
       'add-ons',
       'component configuration',
@@ -226,7 +309,21 @@ spec:
     [type('minikube node add')],
     minikubeCluster,
   ),
-  scenario('Helm', ['terminal', 'shell', 'Helm'], [type('helm create web; helm install web web')]),
+  ...firstUses.map(([name, loads, ...commands]) => scenario(name, ['kubectl', ...loads], commands)),
+  { ...named('a leader of three control planes is lost'), loads: ['Raft', 'kubectl'] },
+  scenario(
+    'common actions on a Deployment',
+    ['kubectl', 'more kubectl commands'],
+    [
+      apply(nginxDeployment()),
+      kubectl('get pods'),
+      kubectl('scale deployment --all --replicas=4'),
+      kubectl('delete pods --all'),
+      kubectl('set image deployment --all *=nginx:1.27'),
+      kubectl('drain node-1 --ignore-daemonsets'),
+    ],
+  ),
+  scenario('Helm', ['terminal', 'shell', 'Helm', features], [type('helm create web; helm install web web')]),
   scenario('hollow nodes', ['kubectl', ...everyProgram], [apply(nginxDeployment())], {
     ...workers({ count: 3 }),
     hollow: true,
@@ -235,6 +332,9 @@ spec:
     'workloads that are already running',
     [
       'running workloads',
+      features,
+      controllers,
+      validation,
       'API aggregation',
       'kubectl',
       'cloud controllers',

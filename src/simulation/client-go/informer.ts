@@ -9,6 +9,8 @@ import { Reflector } from './reflector.ts';
 export interface EventHandler<T> {
   onAdd?(object: T, isInInitialList: boolean): void;
   onUpdate?(old: T, object: T): void;
+  /** Replaces both `onAdd` and `onUpdate`. */
+  readonly onWrite?: (object: T) => void;
   onDelete?(object: T): void;
 }
 
@@ -46,8 +48,17 @@ export class SharedInformer<T extends KubeObject> {
   }
 
   addHandler(handler: EventHandler<T>): void {
-    this.handlers.push(handler);
-    if (this.hasSynced) for (const object of this.store.values()) handler.onAdd?.(object, true);
+    const { onWrite } = handler;
+    const full: EventHandler<T> = onWrite
+      ? { ...handler, onAdd: onWrite, onUpdate: (_old, object) => onWrite(object) }
+      : handler;
+    this.handlers.push(full);
+    if (this.hasSynced) for (const object of this.store.values()) full.onAdd?.(object, true);
+  }
+
+  /** Calls `handle` for every addition, update and deletion. */
+  onChange(handle: (object: T) => void): void {
+    this.addHandler({ onWrite: handle, onDelete: handle });
   }
 
   addIndex(name: string, func: IndexFunc<T>): void {

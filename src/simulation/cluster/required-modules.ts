@@ -1,5 +1,5 @@
 // Synchronous code can't wait for a download, so these modules are loaded before it is called.
-import type { Question, SimulationCommand, Topology } from '../../protocol/index.ts';
+import { etcdMachines, type Question, type SimulationCommand, type Topology } from '../../protocol/index.ts';
 import { aggregatorModule } from '../components/kube-apiserver/aggregator/lazy.ts';
 import { proxyModesModule } from '../components/kube-proxy/lazy.ts';
 import { laterDescriptionsModule, laterFieldsModule, laterSchemasModule } from '../kinds/schema/lazy.ts';
@@ -18,6 +18,10 @@ import { completionsModule, manifestAnswersModule, schemaAnswersModule } from '.
 import { restoreModule } from './restore/lazy.ts';
 import { terminalsModule } from './terminal/lazy.ts';
 import { catalogName } from '../userland/images/contents.ts';
+import { apiFeaturesModule } from '../components/kube-apiserver/lazy.ts';
+import { controllersModule } from '../components/kube-controller-manager/lazy.ts';
+import { raftModule } from '../components/etcd/lazy.ts';
+import { rareValidationModule } from '../kinds/lazy.ts';
 
 export type { LazyModule };
 
@@ -29,6 +33,9 @@ const modulesToRestore = ({ running }: Topology): readonly LazyModule[] =>
         restoreModule,
         kubectlModule,
         aggregatorModule,
+        apiFeaturesModule,
+        controllersModule,
+        rareValidationModule,
         cloudModule,
         daemonsModule,
         proxyModesModule,
@@ -41,6 +48,7 @@ export const modulesForTopology = (topology: Topology): readonly LazyModule[] =>
     ? [laterFieldsModule, ...(topology.running ? [laterSchemasModule] : [])]
     : []),
   ...modulesToRestore(topology),
+  ...(etcdMachines(topology.controlPlane ?? {}).length > 0 ? [raftModule] : []),
   ...(topology.minikube ? [terminalsModule] : []),
 ];
 
@@ -61,7 +69,7 @@ const byQuestion: { readonly [About in Question['about']]?: readonly LazyModule[
   files: [terminalsModule],
   schema: [schemaAnswersModule],
   kinds: [schemaAnswersModule],
-  problems: [manifestAnswersModule, ...validationModules],
+  problems: [manifestAnswersModule, rareValidationModule, ...validationModules],
   live: [manifestAnswersModule],
   notes: [objectNotesModule],
 };

@@ -31,6 +31,11 @@ export class LazyModule<T = unknown> {
     return this.get();
   }
 
+  /** Loads the module, and then runs the process that `start` makes from it. */
+  *run<Yield, Result>(start: (module: T) => Generator<Yield, Result>): Generator<this | Yield, Result> {
+    return yield* start(yield* this.load());
+  }
+
   /** Returns the module in synchronous code. Every path to the caller must have loaded it. */
   get(): T {
     if (this.value === undefined) throw new Error(`the module "${this.name}" was used before it was loaded`);

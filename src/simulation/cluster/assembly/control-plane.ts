@@ -30,6 +30,7 @@ import {
   tolerationSettings,
 } from './settings.ts';
 import { zonesOf } from './zone-labels.ts';
+import { controllersModule } from '../../components/kube-controller-manager/lazy.ts';
 
 /**
  * Starting a real cluster takes about this many writes that aren't simulated, such as flow schemas, add-ons,
@@ -135,6 +136,7 @@ export function controlPlanePrograms(
         kubeApiserverProgram({
           ...apiserver,
           ...tolerationSettings(topology, kubeadmComponents, self),
+          controllerModules: [controllersModule],
           checkCertificates: kubeadmComponents?.certificateChecks.get(self),
         })(self),
     ],

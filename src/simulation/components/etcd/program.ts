@@ -7,6 +7,7 @@ import { EtcdDisk } from './disk.ts';
 import { joinCluster } from './join.ts';
 import { EtcdServer } from './server.ts';
 import type { Seal } from './mvcc/store.ts';
+import { raftModule } from './lazy.ts';
 
 export interface EtcdOptions {
   /**
@@ -37,6 +38,7 @@ export function etcdProgram(options: EtcdOptions = {}): Program {
     const disk = EtcdDisk.of(self.machine);
     disk.store.sealWith(options.seal);
     if (!(yield* findCluster(self, disk, peer, options))) return self.crash();
+    if (disk.membership) yield* raftModule.load();
     disk.lessor.renewAll(self.engine.nowUs);
     const server = new EtcdServer(self, disk, fsync, peer);
     self.inspect = (): InspectionOf<'etcd'> => server.inspection();

@@ -18,7 +18,7 @@ import type {
   WatchRequest,
   WatchResponse,
 } from '../../contracts/etcd.ts';
-import { ClusterMember, type Peer } from './cluster-member.ts';
+import type { ClusterMember, Peer } from './cluster-member.ts';
 import {
   type Command,
   type Consensus,
@@ -32,6 +32,7 @@ import { leaseNotFound, noLeader, notLeader, refused } from './errors.ts';
 import { founded, type MemberChange, refusalOf } from './membership.ts';
 import { type StoreWatcher, WatchableStore } from './mvcc/watchable-store.ts';
 import { RaftStorage } from './raft/storage.ts';
+import { raftModule } from './lazy.ts';
 
 /** The response to `watch`. Batches of events arrive on `stream`. */
 export interface WatchAnswer {
@@ -75,7 +76,7 @@ export class EtcdServer {
   private readonly peer: Peer;
   private leaving = false;
 
-  /** Runs as part of a multi-member cluster if the disk has a membership. */
+  /** Runs as part of a multi-member cluster if the disk has a membership. Then `raftModule` must be loaded. */
   constructor(self: Actor, disk: EtcdDisk, fsync: FsyncLatency, peer: Peer) {
     this.self = self;
     this.disk = disk;
@@ -88,7 +89,7 @@ export class EtcdServer {
 
   private becomeMember(): ClusterMember {
     const { self, disk, fsync, peer } = this;
-    return new ClusterMember({
+    return new (raftModule.get().ClusterMember)({
       self,
       disk,
       apply: (entry) => this.apply(entry),
@@ -204,6 +205,7 @@ export class EtcdServer {
    */
   private *openUp(): Process<ClusterMember> {
     const { disk, self } = this;
+    yield* raftModule.load();
     const rest = yield* (this.consensus as SingleMember).retire();
     // A concurrent call has already made the switch.
     if (this.member) return this.member;

@@ -5,6 +5,7 @@ import type { Kind } from '../../kinds/kind.ts';
 import type { AggregatedGroups } from './aggregator/pass-on.ts';
 import type { AuthorizationMode } from './access.ts';
 import type { InFlightLimits } from './in-flight.ts';
+import type { LazyModule } from '../../loading/lazy-module.ts';
 
 /** Returns a failed handshake, a refusal of the client's certificate, or undefined if the certificates are valid. */
 export type CertificateCheck = (
@@ -39,6 +40,8 @@ export interface KubeApiserverOptions {
   readonly tokenIsolationRole?: string;
   /** Without it, the cluster's own certificates never expire. */
   readonly checkCertificates?: CertificateCheck;
+  /** The modules that other components need once a Job, a StatefulSet or the like is stored. They download early. */
+  readonly controllerModules?: readonly LazyModule[];
   readonly inFlight?: InFlightLimits;
   /** The kinds to serve. Default: all of `kinds/registry.ts`. */
   readonly kinds?: readonly Kind[];

@@ -2,10 +2,8 @@ import type { KubeApiserverInspection, RequestLog } from '../../../protocol/insi
 import type { ApiRequest, ApiResponse } from '../../apimachinery/request.ts';
 import { forbidden, isStatusFailure, type Status, tooManyRequests } from '../../apimachinery/status.ts';
 import type { Actor, CallContext, Process, RandomStream } from '../../engine/index.ts';
-import { cronModule } from '../../kinds/batch/lazy.ts';
 import type { Kind, StrategyContext } from '../../kinds/kind.ts';
 import { kinds } from '../../kinds/registry.ts';
-import { needsValidationModules, validationModules } from '../../kinds/validation-modules.ts';
 import type { Release } from '../../versions/index.ts';
 import { AdmissionChain } from './admission/chain.ts';
 import { admissionPlugins } from './admission/registry.ts';
@@ -39,6 +37,7 @@ import { LeaseManager } from './storage/event-leases.ts';
 import { Storage } from './storage/storage.ts';
 import { withErrorValues } from './error-values.ts';
 import { podRequestOf } from './pod-requests.ts';
+import { modulesToWrite } from './write-modules.ts';
 
 /** The state shared by all requests. It's recreated on every start, because persistent state is in etcd. */
 export class ApiServer {
@@ -135,9 +134,9 @@ export class ApiServer {
       seats?.release();
       return this.account(request, context, response, startUs, passage, undefined, user);
     }
-    if (!isRead(request) && needsValidationModules(request.group))
-      for (const module of validationModules) yield* module.load();
-    if (!isRead(request) && request.resource === 'cronjobs') yield* cronModule.load();
+    const modules = isRead(request) ? [] : modulesToWrite(request, this.options.controllerModules);
+    // `require` starts all the downloads at once.
+    if (!this.self.engine.require(modules)) for (const module of modules) yield* module.load();
     if (!this.resources.get(request.group, request.resource))
       yield* this.resources.installLater(request.group, request.resource);
     const scope = isStatusFailure(user) ? user : this.admitToApi(request, user, context);

@@ -31,8 +31,8 @@ export interface ContextParts {
 /** A controller's identity at the API server, and the multipliers for its rate limit. */
 export interface ControllerIdentity {
   readonly name: string;
-  /** The ServiceAccount that it uses. '' means kube-controller-manager's own identity. */
-  readonly account: string;
+  /** The ServiceAccount that it uses, if that has another name. '' means kube-controller-manager's own identity. */
+  readonly account?: string;
   readonly qpsFactor?: number;
   readonly burstFactor?: number;
 }
@@ -50,7 +50,7 @@ export class ControllerContext {
   private readonly used: SharedInformer<never>[] = [];
   private readonly notes = new Map<string, string>();
 
-  constructor(parts: ContextParts, { name, account, qpsFactor = 1, burstFactor = 1 }: ControllerIdentity) {
+  constructor(parts: ContextParts, { name, account = name, qpsFactor = 1, burstFactor = 1 }: ControllerIdentity) {
     this.self = parts.self;
     this.config = parts.config;
     this.parts = parts;
@@ -136,6 +136,15 @@ export class ControllerContext {
     if (note !== undefined) this.notes.delete(key);
     this.log.record(key, this.nowUs, error ?? note ?? '', error !== undefined);
     return error;
+  }
+}
+
+/** Stores the context first, so that a controller's field initializers can use it. */
+export abstract class Controller {
+  readonly context: ControllerContext;
+
+  constructor(context: ControllerContext) {
+    this.context = context;
   }
 }
 

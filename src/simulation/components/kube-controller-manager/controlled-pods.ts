@@ -1,5 +1,4 @@
-import type { SharedInformer } from '../../client-go/index.ts';
-import { byController, CONTROLLER_INDEX } from '../../client-go/index.ts';
+import { type SharedInformer, byController, CONTROLLER_INDEX } from '../../client-go/index.ts';
 import { isPodActive, isPodFinished, isPodReady, type PodObject } from './pod-state.ts';
 
 /** A controller's number of active pods, and how many of those are ready and have the template's labels. */
@@ -41,11 +40,7 @@ export class ControlledPods {
     this.informer = informer;
     informer.addIndex(CONTROLLER_INDEX, byController);
     informer.addIndex(ORPHAN_INDEX, orphansByNamespace);
-    informer.addHandler({
-      onAdd: (pod) => this.replace(pod),
-      onUpdate: (_old, pod) => this.replace(pod),
-      onDelete: (pod) => this.drop(pod),
-    });
+    informer.addHandler({ onWrite: (pod) => this.replace(pod), onDelete: (pod) => this.drop(pod) });
   }
 
   /** Counts for one owner; `labels` are those of its template. */

@@ -63,7 +63,6 @@ export const controllers: readonly ControllerDescriptor[] = [
   {
     name: 'endpointslice-controller',
     aliases: ['endpointslice'],
-    account: 'endpointslice-controller',
     start: (context) => new EndpointSliceController(context),
   },
   {
@@ -87,7 +86,6 @@ export const controllers: readonly ControllerDescriptor[] = [
   {
     name: 'resourcequota-controller',
     aliases: ['resourcequota'],
-    account: 'resourcequota-controller',
     start: (context) => new ResourceQuotaController(context),
   },
   // It gets a higher rate limit because it lists every kind and deletes many objects. Source:
@@ -95,7 +93,6 @@ export const controllers: readonly ControllerDescriptor[] = [
   {
     name: 'namespace-controller',
     aliases: ['namespace'],
-    account: 'namespace-controller',
     qpsFactor: 20,
     burstFactor: 100,
     start: (context) => new NamespaceController(context),
@@ -123,19 +120,16 @@ export const controllers: readonly ControllerDescriptor[] = [
   {
     name: 'job-controller',
     aliases: ['job'],
-    account: 'job-controller',
     start: (context) => new JobController(context),
   },
   {
     name: 'deployment-controller',
     aliases: ['deployment'],
-    account: 'deployment-controller',
     start: (context) => new DeploymentController(context),
   },
   {
     name: 'replicaset-controller',
     aliases: ['replicaset'],
-    account: 'replicaset-controller',
     start: (context) => new ReplicaSetController(context, replicaSetFlavour),
   },
   {
@@ -147,19 +141,16 @@ export const controllers: readonly ControllerDescriptor[] = [
   {
     name: 'disruption-controller',
     aliases: ['disruption'],
-    account: 'disruption-controller',
     start: (context) => new DisruptionController(context),
   },
   {
     name: 'statefulset-controller',
     aliases: ['statefulset'],
-    account: 'statefulset-controller',
     start: (context) => new StatefulSetController(context),
   },
   {
     name: 'cronjob-controller',
     aliases: ['cronjob'],
-    account: 'cronjob-controller',
     start: (context) => new CronJobController(context),
   },
   {
@@ -183,7 +174,6 @@ export const controllers: readonly ControllerDescriptor[] = [
   {
     name: 'ttl-controller',
     aliases: ['ttl'],
-    account: 'ttl-controller',
     start: (context) => new TtlController(context),
   },
   {
@@ -239,19 +229,16 @@ export const controllers: readonly ControllerDescriptor[] = [
   {
     name: 'clusterrole-aggregation-controller',
     aliases: ['clusterrole-aggregation'],
-    account: 'clusterrole-aggregation-controller',
     start: (context) => new ClusterRoleAggregationController(context),
   },
   {
     name: 'ephemeral-volume-controller',
     aliases: ['ephemeral-volume'],
-    account: 'ephemeral-volume-controller',
     start: (context) => new EphemeralVolumeController(context),
   },
   {
     name: 'ttl-after-finished-controller',
     aliases: ['ttl-after-finished'],
-    account: 'ttl-after-finished-controller',
     start: (context) => new TtlAfterFinishedController(context),
   },
   {

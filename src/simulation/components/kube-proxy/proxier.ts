@@ -99,8 +99,8 @@ export class Proxier {
   start(): void {
     const service = (object: Typed<Service>): void => this.changed(objectKey(object));
     const slice = (object: Typed<EndpointSlice>): void => this.changed(serviceOfSlice(object));
-    this.services.addHandler({ onAdd: service, onUpdate: (_old, object) => service(object), onDelete: service });
-    this.slices.addHandler({ onAdd: slice, onUpdate: (_old, object) => slice(object), onDelete: slice });
+    this.services.onChange(service);
+    this.slices.onChange(slice);
     this.health.start();
     this.self.spawn(this.runner.loop(), 0);
     this.runner.run();

@@ -39,14 +39,9 @@ export class ClusterSnapshot {
     const setPod = (pod: Typed<Pod>): void => {
       if (pod.spec!.nodeName) this.cache.setPod(pod);
     };
-    informers.nodes.addHandler({
-      onAdd: setNode,
-      onUpdate: (_, node) => setNode(node),
-      onDelete: ({ metadata }) => this.cache.removeNode(metadata.name!),
-    });
+    informers.nodes.addHandler({ onWrite: setNode, onDelete: ({ metadata }) => this.cache.removeNode(metadata.name!) });
     informers.pods.addHandler({
-      onAdd: setPod,
-      onUpdate: (_, pod) => setPod(pod),
+      onWrite: setPod,
       onDelete: ({ metadata }) => void this.cache.removePod(metadata.uid!),
     });
   }

@@ -5,7 +5,7 @@ import type { Typed } from '../../apimachinery/meta.ts';
 import { isNotFound } from '../../apimachinery/status.ts';
 import { isFailure, resources } from '../../client-go/index.ts';
 import type { Process } from '../../engine/index.ts';
-import type { KubeletContext } from './context.ts';
+import { KubeletComponent } from './context.ts';
 
 /** The data of a ConfigMap or Secret as text, `missing`, or an error. */
 export type ConfigData = ReadonlyMap<string, string> | 'missing' | { readonly problem: string };
@@ -19,13 +19,7 @@ const readable = new WeakMap<object, ReadonlyMap<string, string>>();
  * Differs: the kubelet fetches a ConfigMap or Secret each time it needs one (the Get strategy), instead of watching
  * every object that a pod refers to.
  */
-export class ConfigSource {
-  private readonly context: KubeletContext;
-
-  constructor(context: KubeletContext) {
-    this.context = context;
-  }
-
+export class ConfigSource extends KubeletComponent {
   *get(kind: ConfigKind, namespace: string, name: string): Process<ConfigData> {
     const { client } = this.context;
     const reply =

@@ -85,3 +85,12 @@ export class KubeletContext {
     this.recorder.event(pod, type, reason, message, field);
   }
 }
+
+/** Stores the context first, so that a component's field initializers can use it. */
+export abstract class KubeletComponent {
+  readonly context: KubeletContext;
+
+  constructor(context: KubeletContext) {
+    this.context = context;
+  }
+}

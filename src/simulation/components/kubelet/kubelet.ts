@@ -10,7 +10,7 @@ import { type EvictionHost, EvictionWatch } from './eviction/watch.ts';
 import { isStaticPod } from './config/static-pod.ts';
 import type { StaticPods } from './config/static-pods.ts';
 import { ConfigSource } from './config-source.ts';
-import { type KubeletContext, podAbout, type PodObject } from './context.ts';
+import { type KubeletContext, podAbout, type PodObject, KubeletComponent } from './context.ts';
 import { checkPullSecrets } from './images/pull-secrets.ts';
 import { machineResources } from './node/node-object.ts';
 import { watchOutOfMemory } from './node/oom-watcher.ts';
@@ -48,7 +48,7 @@ export interface RuntimeState {
  * Implements the three stages of a pod's lifecycle on this node. Source: kubernetes v1.32 pkg/kubelet/kubelet.go,
  * SyncPod, SyncTerminatingPod, SyncTerminatedPod.
  */
-export class Kubelet implements PodSyncer, EvictionHost {
+export class Kubelet extends KubeletComponent implements PodSyncer, EvictionHost {
   readonly workers: PodWorkers;
   readonly runtime: RuntimeManager;
   readonly prober: ProbeManager;
@@ -63,7 +63,6 @@ export class Kubelet implements PodSyncer, EvictionHost {
   /** The preempted pods that each critical pod is waiting for. */
   private readonly victims = new Map<string, readonly PodWorker[]>();
   private readonly startErrors = new Map<string, ReadonlyMap<string, StartError>>();
-  readonly context: KubeletContext;
   readonly cache: PodCache;
   private readonly statuses: StatusManager;
   private readonly nodes: SharedInformer<Typed<Node>>;
@@ -77,7 +76,7 @@ export class Kubelet implements PodSyncer, EvictionHost {
     services: SharedInformer<Typed<Service>>,
     state: RuntimeState,
   ) {
-    this.context = context;
+    super(context);
     this.cache = cache;
     this.statuses = statuses;
     this.nodes = nodes;

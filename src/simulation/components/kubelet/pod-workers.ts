@@ -1,6 +1,6 @@
 import type { PodWorkerState } from '../../../protocol/insides/kubelet.ts';
 import { type Process, type SpanId } from '../../engine/index.ts';
-import type { KubeletContext, PodObject } from './context.ts';
+import { type KubeletContext, type PodObject, KubeletComponent } from './context.ts';
 import type { Eviction } from './status/generate.ts';
 
 /** `sync`: containers should run. `terminating`: they are being stopped. `terminated`: all have ended. `finished`: nothing is left to do. */
@@ -46,14 +46,13 @@ const SYNC_TICK_US = 1_000_000;
  * during a sync are handled afterward. Source: kubernetes v1.32 pkg/kubelet/pod_workers.go. Differs: a healthy pod
  * isn't resynced every minute, because nothing would change.
  */
-export class PodWorkers {
+export class PodWorkers extends KubeletComponent {
   readonly workers = new Map<string, PodWorker>();
   readonly counts: Record<PodWorkerState, number> = { sync: 0, terminating: 0, terminated: 0, finished: 0 };
-  private readonly context: KubeletContext;
   private readonly syncer: PodSyncer;
 
   constructor(context: KubeletContext, syncer: PodSyncer) {
-    this.context = context;
+    super(context);
     this.syncer = syncer;
   }
 

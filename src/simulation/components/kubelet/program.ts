@@ -80,10 +80,7 @@ export function kubeletProgram(options: KubeletOptions): Program {
     const followCidr = (podCIDR: string | undefined): void => {
       if (podCIDR) self.spawn(runtime.setPodCidr(podCIDR));
     };
-    nodes.addHandler({
-      onAdd: (object) => followCidr(object.spec?.podCIDR),
-      onUpdate: (_old, object) => followCidr(object.spec?.podCIDR),
-    });
+    nodes.addHandler({ onWrite: (object) => followCidr(object.spec?.podCIDR) });
     if (options.findsNetwork) followNetwork(context, runtime);
     informers.start();
     yield* informers.waitForSync();

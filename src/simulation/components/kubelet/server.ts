@@ -4,7 +4,7 @@ import type { PacketAnswer } from '../../contracts/programs.ts';
 import { type CallContext, isNetworkFailure, type Process, relay, type Stream } from '../../engine/index.ts';
 import { parseTime } from '../../apimachinery/time.ts';
 import { kernelOf } from '../../linux/index.ts';
-import { type KubeletContext, podAbout } from './context.ts';
+import { type KubeletContext, podAbout, KubeletComponent } from './context.ts';
 import type { PodWorker, PodWorkers } from './pod-workers.ts';
 import { newestContainer, type PodCache } from './runtime/pod-cache.ts';
 
@@ -15,8 +15,7 @@ const FOLLOW_US = 50_000;
  * Handles kube-apiserver's calls to the kubelet. Source: kubernetes v1.32 pkg/kubelet/server/server.go;
  * pkg/kubelet/kubelet_pods.go, GetKubeletContainerLogs.
  */
-export class KubeletServer {
-  private readonly context: KubeletContext;
+export class KubeletServer extends KubeletComponent {
   private readonly workers: PodWorkers;
   private readonly cache: PodCache;
   private readonly fillAccount: (worker: PodWorker) => Process<void>;
@@ -27,7 +26,7 @@ export class KubeletServer {
     cache: PodCache,
     fillAccount: (worker: PodWorker) => Process<void>,
   ) {
-    this.context = context;
+    super(context);
     this.workers = workers;
     this.cache = cache;
     this.fillAccount = fillAccount;

@@ -4,6 +4,7 @@ import type {
   HPAScalingRules,
   MetricSpec,
   MetricStatus,
+  MetricValueStatus,
 } from 'kubernetes-types/autoscaling/v2.d.ts';
 import type { Typed } from '../../apimachinery/meta.ts';
 import { canonicalQuantity } from '../../apimachinery/quantity.ts';
@@ -14,7 +15,7 @@ import { declareKind } from '../declare.ts';
 import { changeField, fill, withField } from '../fill.ts';
 import { specAndStatus, statusOnly, withGeneration } from '../strategies.ts';
 import type { TolerantRules } from './tolerance.ts';
-import { validateAutoscaler, validateAutoscalerStatus } from './validation.ts';
+import { deferred } from '../lazy.ts';
 
 const uncounted = statusOnly<Typed<HorizontalPodAutoscaler>>({ currentMetrics: null, desiredReplicas: 0 });
 const counted = specAndStatus<Typed<HorizontalPodAutoscaler>>();
@@ -42,9 +43,10 @@ export const horizontalPodAutoscalerKind = declareKind<Typed<HorizontalPodAutosc
     },
     prepareForUpdate: (scaler, old, context) =>
       (context.release?.has('HPAGeneration') ? counted : uncounted).prepareForUpdate(scaler, old, context),
-    validate: validateAutoscaler,
-    validateUpdate: (scaler, old, release) => (scaler.spec === old.spec ? [] : validateAutoscaler(scaler, release)),
-    validateStatusUpdate: validateAutoscalerStatus,
+    validate: deferred('validateAutoscaler'),
+    validateUpdate: (scaler, old, release) =>
+      scaler.spec === old.spec ? [] : deferred('validateAutoscaler')(scaler, release),
+    validateStatusUpdate: deferred('validateAutoscalerStatus'),
   },
   printer: {
     columns: [
@@ -137,19 +139,17 @@ function metricText(spec: MetricSpec, status: MetricStatus | undefined): string 
   }
 }
 
-interface Amounts {
-  readonly averageUtilization?: number;
-  readonly averageValue?: string;
-  readonly value?: string;
-}
-
-function resourceText(name: string, target: Amounts | undefined, current: Amounts | undefined): string {
+function resourceText(
+  name: string,
+  target: MetricValueStatus | undefined,
+  current: MetricValueStatus | undefined,
+): string {
   if (target?.averageValue != null) return `${name}: ${current?.averageValue ?? '<unknown>'}/${target.averageValue}`;
   const now = current?.averageUtilization == null ? '<unknown>' : `${current.averageUtilization}%`;
   return `${name}: ${now}/${target?.averageUtilization == null ? '<auto>' : `${target.averageUtilization}%`}`;
 }
 
-function objectText(target: Amounts | undefined, current: Amounts | undefined): string {
+function objectText(target: MetricValueStatus | undefined, current: MetricValueStatus | undefined): string {
   if (target?.averageValue != null) return `${current?.averageValue ?? '<unknown>'}/${target.averageValue} (avg)`;
   return `${current?.value ?? '<unknown>'}/${target?.value ?? '<auto>'}`;
 }

@@ -10,8 +10,8 @@ import { declareKind } from '../declare.ts';
 import { changeField, fill, mapSame, withField } from '../fill.ts';
 import { selectorText } from '../label-validation.ts';
 import { specAndStatus } from '../strategies.ts';
-import { validateJob, validateJobUpdate } from './job-validation.ts';
 import { jobSpecWarnings } from './job-warnings.ts';
+import { deferred } from '../lazy.ts';
 
 /** Source: kubernetes v1.32 pkg/registry/batch/job/strategy.go; pkg/printers/internalversion/printers.go, printJob. */
 export const jobKind = declareKind<Typed<Job>>({
@@ -28,13 +28,13 @@ export const jobKind = declareKind<Typed<Job>>({
   strategy: {
     ...specAndStatus(),
     prepareForCreate: (job) => selectOwnPods({ ...job, status: {}, metadata: { ...job.metadata, generation: 1 } }),
-    validate: validateJob,
+    validate: deferred('validateJob'),
     warningsOnCreate: (job) => [
       ...generatedNameWarnings(job.metadata.name ?? ''),
       ...jobSpecWarnings(job.spec, 'spec'),
     ],
     warningsOnUpdate: (job, old) => (job.spec === old.spec ? [] : jobSpecWarnings(job.spec, 'spec')),
-    validateUpdate: validateJobUpdate,
+    validateUpdate: deferred('validateJobUpdate'),
     defaultGarbageCollectionPolicy: 'background',
     selectableFields: (job) => ({ 'status.successful': String(job.status?.succeeded ?? 0) }),
   },

@@ -4,10 +4,19 @@ import type {
   PersistentVolumeSpec,
   SecretReference,
 } from 'kubernetes-types/core/v1.d.ts';
-import { forbidden, goText, invalid, notSupported, path, required } from '../../apimachinery/field.ts';
-import type { FieldError, Path } from '../../apimachinery/field.ts';
+import {
+  forbidden,
+  goText,
+  invalid,
+  notSupported,
+  path,
+  required,
+  type FieldError,
+  type Path,
+  forbiddenChange,
+} from '../../apimachinery/field.ts';
 import type { Typed } from '../../apimachinery/meta.ts';
-import { isDNS1123Label, isDNS1123Subdomain } from '../../apimachinery/validation.ts';
+import { isDNS1123Label, isDNS1123Subdomain, immutableError } from '../../apimachinery/validation.ts';
 import { invalidFor, oneOf, requiredFields, sortedKeys } from '../values.ts';
 import { accessModeErrors } from './access-modes.ts';
 import { validateNodeSelector } from './node/selector-validation.ts';
@@ -27,36 +36,13 @@ import {
   validateQuobyte,
   validateStorageOs,
 } from './volume-validation.ts';
+import { type PersistentVolumeType, persistentVolumeTypes, sourceFields } from './persistent-volume.ts';
+import { deepEqual } from '../../apimachinery/equality.ts';
+import { withField } from '../fill.ts';
+import { goDiff, goLiteral } from '../go-diff.ts';
+import { goVolumeNodeAffinity } from './node/go-selector.ts';
 
 const at = path('spec');
-
-/** The volume sources, in the order that kube-apiserver validates them. */
-export const persistentVolumeTypes = [
-  'hostPath',
-  'gcePersistentDisk',
-  'awsElasticBlockStore',
-  'glusterfs',
-  'flocker',
-  'nfs',
-  'rbd',
-  'quobyte',
-  'cephfs',
-  'iscsi',
-  'cinder',
-  'fc',
-  'flexVolume',
-  'azureFile',
-  'vsphereVolume',
-  'photonPersistentDisk',
-  'portworxVolume',
-  'azureDisk',
-  'scaleIO',
-  'local',
-  'storageos',
-  'csi',
-] as const;
-
-export type PersistentVolumeType = (typeof persistentVolumeTypes)[number];
 
 /** Source: kubernetes v1.32 pkg/apis/core/validation, ValidatePersistentVolumeSpec. */
 export function validatePersistentVolume(volume: Typed<PersistentVolume>): FieldError[] {
@@ -195,4 +181,53 @@ function validateSecretRef(ref: SecretReference, place: Path): FieldError[] {
       ? invalidFor(place.child('namespace'), namespace, isDNS1123Label(namespace))
       : [required(place.child('namespace'), '')]),
   ];
+}
+
+/** Source: kubernetes v1.32 pkg/apis/core/validation, ValidatePersistentVolumeUpdate. */
+export function validateVolumeUpdate(volume: Typed<PersistentVolume>, old: Typed<PersistentVolume>): FieldError[] {
+  const [spec, before] = [volume.spec ?? {}, old.spec ?? {}];
+  if (spec === before) return [];
+  const errors = validatePersistentVolume(volume);
+  const [source, had] = [sourceOf(spec, before), sourceOf(before, before)];
+  if (!deepEqual(source, had))
+    errors.push(
+      forbiddenChange(at.child('persistentvolumesource'), 'spec.persistentvolumesource is immutable after creation', {
+        text: sourceDiff(had, source),
+        before: ['PersistentVolumeSpec', had],
+        after: ['PersistentVolumeSpec', source],
+      }),
+    );
+  if (spec.volumeMode !== before.volumeMode) errors.push(invalid(path('volumeMode'), spec.volumeMode, immutableError));
+  if (before.nodeAffinity && !deepEqual(spec.nodeAffinity, before.nodeAffinity))
+    errors.push(
+      invalid(
+        path('nodeAffinity'),
+        goText(goVolumeNodeAffinity(spec.nodeAffinity), ['VolumeNodeAffinity', spec.nodeAffinity]),
+        `${immutableError}, except for updating from beta label to GA`,
+      ),
+    );
+  return errors;
+}
+
+type Source = Pick<PersistentVolumeSpec, PersistentVolumeType>;
+
+/** Extracts the volume source for comparison. Ignores a newly added controllerExpandSecretRef, which is allowed. */
+function sourceOf(spec: PersistentVolumeSpec, before: PersistentVolumeSpec): Source {
+  const given = persistentVolumeTypes.filter((type) => spec[type] != null).map((type) => [type, spec[type]] as const);
+  const source = Object.fromEntries(given) as Source;
+  const secretIsNew = before.csi && !before.csi.controllerExpandSecretRef;
+  return secretIsNew && source.csi
+    ? { ...source, csi: withField(source.csi, 'controllerExpandSecretRef', undefined as never) }
+    : source;
+}
+
+function sourceDiff(before: Source, after: Source): string {
+  return goDiff(
+    'core.PersistentVolumeSource',
+    sourceFields.map(([name, type]) => ({ name, before: before[type], after: after[type], format: goStructPointer })),
+  );
+}
+
+function goStructPointer(value: unknown): string {
+  return value == null ? 'nil' : `&${goLiteral(value)}`;
 }

@@ -1,23 +1,16 @@
-import type { PersistentVolume, PersistentVolumeSpec } from 'kubernetes-types/core/v1.d.ts';
-import { deepEqual } from '../../apimachinery/equality.ts';
-import { forbiddenChange, goText, invalid, path } from '../../apimachinery/field.ts';
-import type { FieldError } from '../../apimachinery/field.ts';
+import type { PersistentVolume } from 'kubernetes-types/core/v1.d.ts';
 import type { Typed } from '../../apimachinery/meta.ts';
 import { formatTime } from '../../apimachinery/time.ts';
-import { immutableError } from '../../apimachinery/validation.ts';
 import { ageOf } from '../age.ts';
 import { ageColumn, column, nameColumn, wideColumn } from '../columns.ts';
 import { declareKind } from '../declare.ts';
 import { changeField, fill, fillZero, withField } from '../fill.ts';
-import { goDiff, goLiteral } from '../go-diff.ts';
 import { statusOnly } from '../strategies.ts';
 import { accessModeText } from './access-modes.ts';
-import { goVolumeNodeAffinity } from './node/go-selector.ts';
-import { persistentVolumeTypes, validatePersistentVolume } from './persistent-volume-validation.ts';
-import type { PersistentVolumeType } from './persistent-volume-validation.ts';
 import { canonicalResources } from './resources.ts';
 import { volumeWarnings } from './storage-warnings.ts';
 import { defaultVolumeSource } from './volume-source-defaults.ts';
+import { deferred } from '../lazy.ts';
 
 const preparations = statusOnly<Typed<PersistentVolume>>();
 
@@ -51,8 +44,8 @@ export const persistentVolumeKind = declareKind<Typed<PersistentVolume>>({
       withField(volume, 'status', { phase: 'Pending', lastPhaseTransitionTime: formatTime(nowUs) }),
     prepareForStatusUpdate: (volume, old, context) =>
       datePhase(preparations.prepareForStatusUpdate!(volume, old, context), old, context.nowUs),
-    validate: validatePersistentVolume,
-    validateUpdate,
+    validate: deferred('validatePersistentVolume'),
+    validateUpdate: deferred('validateVolumeUpdate'),
     warningsOnCreate: volumeWarnings,
     warningsOnUpdate: volumeWarnings,
   },
@@ -117,45 +110,33 @@ function datePhase(
   });
 }
 
-const at = path('spec');
+/** The volume sources, in the order that kube-apiserver validates them. */
+export const persistentVolumeTypes = [
+  'hostPath',
+  'gcePersistentDisk',
+  'awsElasticBlockStore',
+  'glusterfs',
+  'flocker',
+  'nfs',
+  'rbd',
+  'quobyte',
+  'cephfs',
+  'iscsi',
+  'cinder',
+  'fc',
+  'flexVolume',
+  'azureFile',
+  'vsphereVolume',
+  'photonPersistentDisk',
+  'portworxVolume',
+  'azureDisk',
+  'scaleIO',
+  'local',
+  'storageos',
+  'csi',
+] as const;
 
-/** Source: kubernetes v1.32 pkg/apis/core/validation, ValidatePersistentVolumeUpdate. */
-function validateUpdate(volume: Typed<PersistentVolume>, old: Typed<PersistentVolume>): FieldError[] {
-  const [spec, before] = [volume.spec ?? {}, old.spec ?? {}];
-  if (spec === before) return [];
-  const errors = validatePersistentVolume(volume);
-  const [source, had] = [sourceOf(spec, before), sourceOf(before, before)];
-  if (!deepEqual(source, had))
-    errors.push(
-      forbiddenChange(at.child('persistentvolumesource'), 'spec.persistentvolumesource is immutable after creation', {
-        text: sourceDiff(had, source),
-        before: ['PersistentVolumeSpec', had],
-        after: ['PersistentVolumeSpec', source],
-      }),
-    );
-  if (spec.volumeMode !== before.volumeMode) errors.push(invalid(path('volumeMode'), spec.volumeMode, immutableError));
-  if (before.nodeAffinity && !deepEqual(spec.nodeAffinity, before.nodeAffinity))
-    errors.push(
-      invalid(
-        path('nodeAffinity'),
-        goText(goVolumeNodeAffinity(spec.nodeAffinity), ['VolumeNodeAffinity', spec.nodeAffinity]),
-        `${immutableError}, except for updating from beta label to GA`,
-      ),
-    );
-  return errors;
-}
-
-type Source = Pick<PersistentVolumeSpec, PersistentVolumeType>;
-
-/** Extracts the volume source for comparison. Ignores a newly added controllerExpandSecretRef, which is allowed. */
-function sourceOf(spec: PersistentVolumeSpec, before: PersistentVolumeSpec): Source {
-  const given = persistentVolumeTypes.filter((type) => spec[type] != null).map((type) => [type, spec[type]] as const);
-  const source = Object.fromEntries(given) as Source;
-  const secretIsNew = before.csi && !before.csi.controllerExpandSecretRef;
-  return secretIsNew && source.csi
-    ? { ...source, csi: withField(source.csi, 'controllerExpandSecretRef', undefined as never) }
-    : source;
-}
+export type PersistentVolumeType = (typeof persistentVolumeTypes)[number];
 
 // The field order of Go's core.PersistentVolumeSource.
 export const sourceFields: readonly (readonly [string, PersistentVolumeType])[] = [
@@ -182,14 +163,3 @@ export const sourceFields: readonly (readonly [string, PersistentVolumeType])[] 
   ['StorageOS', 'storageos'],
   ['CSI', 'csi'],
 ];
-
-function sourceDiff(before: Source, after: Source): string {
-  return goDiff(
-    'core.PersistentVolumeSource',
-    sourceFields.map(([name, type]) => ({ name, before: before[type], after: after[type], format: goStructPointer })),
-  );
-}
-
-function goStructPointer(value: unknown): string {
-  return value == null ? 'nil' : `&${goLiteral(value)}`;
-}

@@ -6,8 +6,8 @@ import { declareKind } from '../declare.ts';
 import { changeField, fill } from '../fill.ts';
 import { statusOnly } from '../strategies.ts';
 import { sortedKeys } from '../values.ts';
-import { validateQuota, validateQuotaStatus, validateQuotaUpdate } from './quota-validation.ts';
 import { canonicalResources } from './resources.ts';
+import { deferred } from '../lazy.ts';
 
 /** Source: kubernetes v1.32 pkg/registry/core/resourcequota/strategy.go; pkg/printers/internalversion/printers.go, printResourceQuota. */
 export const resourceQuotaKind = declareKind<Typed<ResourceQuota>>({
@@ -30,9 +30,9 @@ export const resourceQuotaKind = declareKind<Typed<ResourceQuota>>({
     ),
   strategy: {
     ...statusOnly(),
-    validate: validateQuota,
-    validateUpdate: validateQuotaUpdate,
-    validateStatusUpdate: validateQuotaStatus,
+    validate: deferred('validateQuota'),
+    validateUpdate: deferred('validateQuotaUpdate'),
+    validateStatusUpdate: deferred('validateQuotaStatus'),
   },
   inRelease: (release, printer) =>
     release.has('QuotaAgeLast') ? { printer: withColumns(printer, ['Name', 'Request', 'Limit', 'Age']) } : {},

@@ -6,7 +6,7 @@ import { balancerAddresses } from '../core/service/printer.ts';
 import { declareKind } from '../declare.ts';
 import { fill } from '../fill.ts';
 import { specAndStatus } from '../strategies.ts';
-import { validateIngress, validateIngressCreate, validateIngressStatus } from './ingress-validation.ts';
+import { deferred } from '../lazy.ts';
 
 /** Source: kubernetes v1.32 pkg/registry/networking/ingress/strategy.go; pkg/printers/internalversion/printers.go, printIngress. */
 export const ingressKind = declareKind<Typed<Ingress>>({
@@ -27,9 +27,10 @@ export const ingressKind = declareKind<Typed<Ingress>>({
       status: { loadBalancer: {} },
       metadata: { ...ingress.metadata, generation: 1 },
     }),
-    validate: validateIngressCreate,
-    validateUpdate: (ingress, old, release) => (ingress.spec === old.spec ? [] : validateIngress(ingress, release)),
-    validateStatusUpdate: validateIngressStatus,
+    validate: deferred('validateIngressCreate'),
+    validateUpdate: (ingress, old, release) =>
+      ingress.spec === old.spec ? [] : deferred('validateIngress')(ingress, release),
+    validateStatusUpdate: deferred('validateIngressStatus'),
     warningsOnCreate: classWarnings,
   },
   printer: {

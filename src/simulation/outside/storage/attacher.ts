@@ -27,8 +27,7 @@ export class ExternalAttacher {
 
   start(): void {
     const queue = this.context.queue('attachments', (key) => this.sync(key));
-    const seen = (attachment: AttachmentObject): void => queue.add(objectKey(attachment));
-    this.attachments.addHandler({ onAdd: seen, onUpdate: (_old, attachment) => seen(attachment) });
+    this.attachments.addHandler({ onWrite: (attachment) => queue.add(objectKey(attachment)) });
   }
 
   private *sync(key: string): Process<string | void> {

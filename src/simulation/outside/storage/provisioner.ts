@@ -53,8 +53,7 @@ export class ExternalProvisioner {
   }
 
   private follow<T extends ClaimObject | VolumeObject>(informer: SharedInformer<T>, queue: Workqueue): void {
-    const seen = (object: T): void => queue.add(objectKey(object));
-    informer.addHandler({ onAdd: seen, onUpdate: (_old, object) => seen(object) });
+    informer.addHandler({ onWrite: (object) => queue.add(objectKey(object)) });
   }
 
   private *syncClaim(key: string): Process<string | void> {

@@ -30,7 +30,7 @@ export class ExternalResizer {
       if (claim.status?.phase === 'Bound' && wantedBytes(claim) > value(claim.status.capacity?.storage))
         queue.add(objectKey(claim));
     };
-    this.claims.addHandler({ onAdd: seen, onUpdate: (_old, claim) => seen(claim) });
+    this.claims.addHandler({ onWrite: seen });
   }
 
   private *sync(key: string): Process<string | void> {

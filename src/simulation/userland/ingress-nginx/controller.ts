@@ -142,9 +142,7 @@ class Controller {
       const changed = (object: KubeObject): void => {
         if (this.services.has(keyFor(object))) this.touch();
       };
-      informers
-        .informer(resource)
-        .addHandler({ onAdd: changed, onUpdate: (_, object) => changed(object), onDelete: changed });
+      informers.informer(resource).onChange(changed);
     };
     changes(resources.services, ({ metadata }) => `${metadata.namespace}/${metadata.name}`);
     changes(resources.endpointSlices, serviceOf);

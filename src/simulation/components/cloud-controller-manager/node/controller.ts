@@ -38,7 +38,7 @@ export class CloudNodeController {
     const seen = (node: Typed<Node>): void => {
       if (isUninitialized(node)) this.queue.add(node.metadata.name!);
     };
-    this.nodes.addHandler({ onAdd: seen, onUpdate: (_old, node) => seen(node) });
+    this.nodes.addHandler({ onWrite: seen });
   }
 
   start(): void {

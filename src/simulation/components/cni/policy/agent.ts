@@ -62,8 +62,7 @@ export class PolicyAgent {
       self.touch();
     };
     informers.informer(resources.networkPolicies).addHandler({
-      onAdd: set,
-      onUpdate: (_old, policy) => set(policy),
+      onWrite: set,
       onDelete: (policy) => {
         this.known.delete(objectKey(policy));
         this.filter?.enforcer.remove(policy);
@@ -80,8 +79,7 @@ export class PolicyAgent {
     const namespaces = informers.informer(resources.namespaces);
     const pods = informers.informer(resources.pods, { query: { fieldSelector: `spec.nodeName=${this.nodeName}` } });
     pods.addHandler({
-      onAdd: (pod) => book.put(pod),
-      onUpdate: (_old, pod) => book.put(pod),
+      onWrite: (pod) => book.put(pod),
       onDelete: (pod) => {
         book.remove(pod);
         this.filter?.enforcer.forget(objectKey(pod));

@@ -117,3 +117,16 @@ export const writesPods = (request: AdmissionRequest): boolean =>
 
 export const resizesPod = (request: AdmissionRequest): boolean =>
   request.subresource === 'resize' && request.resource === 'pods' && request.group === '';
+
+export const GROUP = 'admissionregistration.k8s.io';
+/** Policies and webhooks don't apply to these resources, so that none can block its own removal. */
+const exempt = new Set([
+  'validatingadmissionpolicies',
+  'validatingadmissionpolicybindings',
+  'mutatingadmissionpolicies',
+  'mutatingadmissionpolicybindings',
+  'validatingwebhookconfigurations',
+  'mutatingwebhookconfigurations',
+]);
+
+export const isExempt = ({ group, resource }: AdmissionRequest): boolean => group === GROUP && exempt.has(resource);

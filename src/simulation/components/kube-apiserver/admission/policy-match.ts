@@ -5,19 +5,6 @@ import type { MatchResources, MatchRule } from '../../../kinds/admissionregistra
 import { dynValue } from '../../../kinds/cel/values.ts';
 import type { AdmissionRequest, AdmissionWorld } from './plugin.ts';
 
-export const GROUP = 'admissionregistration.k8s.io';
-/** Policies and webhooks don't apply to these resources, so that none can block its own removal. */
-const exempt = new Set([
-  'validatingadmissionpolicies',
-  'validatingadmissionpolicybindings',
-  'mutatingadmissionpolicies',
-  'mutatingadmissionpolicybindings',
-  'validatingwebhookconfigurations',
-  'mutatingwebhookconfigurations',
-]);
-
-export const isExempt = ({ group, resource }: AdmissionRequest): boolean => group === GROUP && exempt.has(resource);
-
 /** What matching needs to know about the served kinds. */
 export interface PolicyWorld extends AdmissionWorld {
   kindOf(

@@ -9,7 +9,8 @@ import {
   type Loopback,
   resizesPod,
 } from './plugin.ts';
-import { type Charge, charge, type QuotaObject } from './quota-charge.ts';
+import type { Charge, QuotaObject } from './quota-charge.ts';
+import { apiFeaturesModule } from '../lazy.ts';
 
 /** Source: kubernetes v1.32 staging apiserver pkg/admission/plugin/resourcequota/controller.go, Evaluate. */
 const TIMEOUT_US = 10_000_000;
@@ -162,7 +163,7 @@ class Books {
 
 /** Returns the quotas with one more request charged, or unchanged if it's rejected or free. */
 function decide(quotas: readonly QuotaObject[], waiter: Waiter): readonly QuotaObject[] {
-  const next = charge(quotas, waiter.charge);
+  const next = apiFeaturesModule.get().charge(quotas, waiter.charge);
   if (isStatusFailure(next)) waiter.verdict = next;
   else if (waiter.charge.request.dryRun || next === quotas) waiter.verdict = undefined;
   else return next as readonly QuotaObject[];

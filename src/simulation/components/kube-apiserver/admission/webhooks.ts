@@ -1,37 +1,18 @@
-import type { ValidatingWebhook } from 'kubernetes-types/admissionregistration/v1.d.ts';
-import type {
-  WebhookExemption,
-  WebhookOutcome,
-  WebhookReport,
-  WebhookRequest,
-} from '../../../../protocol/insides/kube-apiserver.ts';
-import { forbidden, internalError, type Status } from '../../../apimachinery/status.ts';
-import { kubeglassNote } from '../../../contracts/support.ts';
-import { type Process, runAll } from '../../../engine/index.ts';
-import type { MatchResources, PolicySpec } from '../../../kinds/admissionregistration/policy.ts';
-import { programsOf } from '../../../kinds/admissionregistration/policy-expressions.ts';
-import { isCelError } from '../../../kinds/cel/program.ts';
+import type { WebhookReport } from '../../../../protocol/insides/kube-apiserver.ts';
+import type { Status } from '../../../apimachinery/status.ts';
+import type { Process } from '../../../engine/index.ts';
 import type { ApiServer } from '../server.ts';
-import { type AdmissionRequest, nameForRefusal, warn } from './plugin.ts';
-import { celVariables, GROUP, isExempt, type Matched, matchedOf, matches, type PolicyWorld } from './policy-match.ts';
-import { callWebhook } from './webhook-call.ts';
+import { type AdmissionRequest, GROUP, isExempt } from './plugin.ts';
+import type { PolicyWorld } from './policy-match.ts';
 import { WebhookLog } from './webhook-log.ts';
+import { apiFeaturesModule } from '../lazy.ts';
 
-type Stage = WebhookReport['stage'];
+export type Stage = WebhookReport['stage'];
 
-const RESOURCES = { mutating: 'mutatingwebhookconfigurations', validating: 'validatingwebhookconfigurations' } as const;
-const PLUGINS = { mutating: 'MutatingAdmissionWebhook', validating: 'ValidatingAdmissionWebhook' } as const;
-
-/** A webhook that matches a request. */
-interface Match {
-  readonly stage: Stage;
-  readonly configuration: string;
-  /** The configuration's resourceVersion. */
-  readonly version: string;
-  readonly hook: ValidatingWebhook;
-  /** Why a match condition couldn't be evaluated. */
-  readonly conditionError?: string;
-}
+export const RESOURCES = {
+  mutating: 'mutatingwebhookconfigurations',
+  validating: 'validatingwebhookconfigurations',
+} as const;
 
 /**
  * Calls admission webhooks: the mutating ones in turn, and the validating ones in parallel. Source: kubernetes v1.32
@@ -41,8 +22,8 @@ interface Match {
  */
 export class Webhooks {
   readonly log = new WebhookLog();
-  private readonly server: ApiServer;
-  private readonly world: PolicyWorld;
+  readonly server: ApiServer;
+  readonly world: PolicyWorld;
 
   constructor(server: ApiServer, world: PolicyWorld) {
     this.server = server;
@@ -60,104 +41,14 @@ export class Webhooks {
   /** Returns the calls for one stage, or for both, which end with a refusal or nothing. Undefined if none matches. */
   check(request: AdmissionRequest, only?: Stage): Process<Status | undefined> | undefined {
     if (!this.exist || isExempt(request)) return undefined;
+    const { callWebhooks, matchedOf, matchingWebhooks } = apiFeaturesModule.get();
     const matched = matchedOf(this.world, request);
-    const mutating = only === 'validating' ? [] : this.matching('mutating', matched);
-    const validating = only === 'mutating' ? [] : this.matching('validating', matched);
-    return mutating.length + validating.length === 0 ? undefined : this.callAll(request, mutating, validating);
+    const mutating = only === 'validating' ? [] : matchingWebhooks(this, 'mutating', matched);
+    const validating = only === 'mutating' ? [] : matchingWebhooks(this, 'validating', matched);
+    return mutating.length + validating.length === 0 ? undefined : callWebhooks(this, request, mutating, validating);
   }
 
   private count(stage: Stage): number {
     return this.server.resources.get(GROUP, RESOURCES[stage])?.cacher.shelves.size ?? 0;
   }
-
-  private matching(stage: Stage, matched: Matched): Match[] {
-    return this.world.list(GROUP, RESOURCES[stage], '').flatMap(({ metadata, webhooks }) =>
-      ((webhooks ?? []) as readonly ValidatingWebhook[]).flatMap((hook) => {
-        const { rules: resourceRules, namespaceSelector, objectSelector } = hook;
-        if (!resourceRules?.length || !matches({ resourceRules } as MatchResources, matched)) return [];
-        const match = { stage, configuration: metadata.name!, version: metadata.resourceVersion ?? '', hook };
-        const skip = (result: WebhookExemption | 'unchecked'): Match[] => {
-          this.record(matched.request, match, result);
-          return [];
-        };
-        if (!matches({ namespaceSelector } as MatchResources, matched)) return skip('namespaceSelector');
-        if (!matches({ objectSelector } as MatchResources, matched)) return skip('objectSelector');
-        const verdict = meetsConditions(hook, matched);
-        if (typeof verdict === 'boolean') return verdict ? match : skip('matchConditions');
-        return hook.failurePolicy === 'Ignore' ? skip('unchecked') : { ...match, conditionError: verdict };
-      }),
-    );
-  }
-
-  private record(
-    request: AdmissionRequest,
-    match: Match,
-    result: WebhookRequest['result'],
-    call?: WebhookOutcome,
-  ): void {
-    const { stage, configuration, version, hook } = match;
-    const webhook = `${RESOURCES[stage]}/${configuration}/${hook.name}`;
-    this.log.add(request, { webhook, version, atUs: this.server.clock.nowUs, result, ...(call && { call }) });
-  }
-
-  private *callAll(
-    request: AdmissionRequest,
-    mutating: readonly Match[],
-    validating: readonly Match[],
-  ): Process<Status | undefined> {
-    for (const batch of [...mutating.map((one) => [one]), validating]) {
-      const calls = batch.map((match) => this.call(request, match));
-      const refusal = (yield* runAll(this.server.self, calls)).find((one) => one !== undefined);
-      if (!refusal) continue;
-      if (request.notes) request.notes.refusal = { stage: batch[0].stage, plugin: PLUGINS[batch[0].stage] };
-      return refusal;
-    }
-    return undefined;
-  }
-
-  private *call(request: AdmissionRequest, match: Match): Process<Status | undefined> {
-    const { stage, hook, configuration, conditionError } = match;
-    if (conditionError) {
-      this.record(request, match, 'refused');
-      return forbidden(request.group, request.resource, nameForRefusal(request), conditionError);
-    }
-    const { name, failurePolicy = 'Fail', timeoutSeconds = 10, clientConfig } = hook;
-    const { service, url } = clientConfig;
-    const target = service ? `services/${service.namespace}/${service.name}` : url!;
-    const note = (outcome: WebhookReport['outcome']): void => {
-      const report = { stage, name, target, failurePolicy, timeoutSeconds, outcome };
-      request.notes?.webhooks.set(`${stage}/${configuration}/${name}`, report);
-      const onFailure = failurePolicy === 'Ignore' ? 'unchecked' : 'refused';
-      this.record(request, match, outcome === 'waiting' || outcome === 'allowed' ? outcome : onFailure, outcome);
-      this.server.self.touch();
-    };
-    const about = `${RESOURCES[stage]}/${configuration}`;
-    note('waiting');
-    const failure = yield* callWebhook(this.server, hook, about);
-    note(failure?.outcome ?? 'allowed');
-    if (!failure) {
-      warn(request, kubeglassNote(`webhook "${name}" was reached. Its logic isn't run, so it allows every request.`));
-      return undefined;
-    }
-    const message = `failed calling webhook "${name}": ${failure.error}`;
-    const params = { webhook: name, resource: request.resource, message };
-    if (failurePolicy === 'Ignore') return void this.server.self.why('kube-apiserver.webhook-ignored', about, params);
-    this.server.self.why('kube-apiserver.webhook-failed', about, params);
-    return internalError(message);
-  }
-}
-
-/**
- * One false condition excludes the request, even if another fails. Otherwise returns true or the first error. Source:
- * kubernetes v1.32 .../webhook/matchconditions/matcher.go. Differs: a webhook's match condition that doesn't compile,
- * such as one that uses `authorizer`, counts as true.
- */
-function meetsConditions(hook: ValidatingWebhook, matched: Matched): boolean | string {
-  if (!hook.matchConditions?.length) return true;
-  const variables = celVariables(matched);
-  const results = programsOf(hook as PolicySpec).conditions.map((one) => isCelError(one) || one.evaluate(variables));
-  if (results.includes(false)) return false;
-  const error = results.find(isCelError);
-  if (!error) return true;
-  return `expression '${hook.matchConditions[results.indexOf(error)].expression}' resulted in error: ${error.message}`;
 }

@@ -24,16 +24,16 @@ import { withManagedFields } from '../field-manager/present.ts';
 import { updateObject } from '../registry/update.ts';
 import { respond, type Scope } from '../scope.ts';
 import type { ApiServer } from '../server.ts';
-import { applyConfiguration } from './apply.ts';
 import { checkWriteOptions } from './options.ts';
 import { checkName, rulesOf } from './update.ts';
+import { apiFeaturesModule } from '../lazy.ts';
 
 /** PATCH. Source: kubernetes v1.32 staging/src/k8s.io/apiserver/pkg/endpoints/handlers/patch.go. */
 export function* patch(server: ApiServer, scope: Scope): Process<ApiResponse<unknown>> {
   const { contentType, body } = scope.request;
   const unfit = checkPatch(scope) ?? checkWriteOptions('PatchOptions', scope.query);
   if (unfit !== undefined) return respond(unfit);
-  if (contentType === APPLY) return yield* applyConfiguration(server, scope);
+  if (contentType === APPLY) return yield* (yield* apiFeaturesModule.load()).applyConfiguration(server, scope);
   const aboutManagers = namesManagedFields(body);
   let undecodable: { readonly problem: Status; readonly patched: KubeObject; readonly base: KubeObject } | undefined;
   const renew = (current: KubeObject): KubeObject | Status => {

@@ -9,20 +9,20 @@ import { bindPod, createBinding } from '../registry/pod-binding.ts';
 import { evictPod } from '../registry/pod-eviction.ts';
 import { getScale, patchScale, updateScale } from '../registry/scale.ts';
 import { finalizeNamespace } from '../registry/namespace-lifecycle.ts';
-import { createToken } from '../registry/service-account-token.ts';
 import type { Operation } from '../admission/plugin.ts';
 import { admissionRequest } from '../admission-request.ts';
 import { answerComputed, isComputed } from '../computed/answer.ts';
-import { answerReview, isReview } from '../reviews/answer.ts';
 import { connectToKubelet } from './connect.ts';
 import { create } from './create.ts';
 import { deleteCollection, deleteOne } from './delete.ts';
 import { get } from './get.ts';
 import { list } from './list.ts';
 import { patch } from './patch.ts';
-import { proxy } from './proxy.ts';
 import { update } from './update.ts';
 import { watch } from './watch.ts';
+import { apiFeaturesModule } from '../lazy.ts';
+import { reviewKinds } from '../../../kinds/review/kinds.ts';
+import { createToken } from '../registry/service-account-token.ts';
 
 type Handler = (server: ApiServer, scope: Scope) => Process<ApiResponse<unknown>>;
 type Handlers = Partial<Record<ApiVerb, Handler>>;
@@ -38,8 +38,13 @@ const objectHandlers: Handlers = {
   deletecollection: deleteCollection,
 };
 
+const proxy: Handler = (server, scope) => apiFeaturesModule.run((features) => features.proxy(server, scope));
+
 /** Reviews only support create, which returns the result immediately. */
-const reviewHandlers: Handlers = { create: answerReview };
+const reviewHandlers: Handlers = {
+  create: (server, scope) => apiFeaturesModule.run((features) => features.answerReview(server, scope)),
+};
+const reviews = new Set(reviewKinds.map(({ group, resource }) => `${group}/${resource}`));
 
 /** The handlers for each subresource, shared by all kinds. */
 const subresourceHandlers: Readonly<Record<string, Handlers>> = {
@@ -67,7 +72,7 @@ export function route(server: ApiServer, scope: Scope): Process<ApiResponse<unkn
     scope.subresource === '' || servedSubresources(scope.resource.kind, scope.release).includes(scope.subresource);
   const handlers =
     scope.subresource === ''
-      ? isReview(scope.resource.id)
+      ? reviews.has(scope.resource.id)
         ? reviewHandlers
         : objectHandlers
       : subresourceHandlers[scope.subresource];

@@ -15,12 +15,12 @@ import { valueAt, withValueAt } from '../../../kinds/apiextensions/field-path.ts
 import { ageOf } from '../../../kinds/age.ts';
 import { ageColumn, column, nameColumn } from '../../../kinds/columns.ts';
 import type { Printer } from '../../../kinds/kind.ts';
-import { applyPatch } from '../field-manager/apply-patch.ts';
 import { applyPatch as patched, checkPatch } from '../handlers/patch.ts';
 import { respond, type Scope } from '../scope.ts';
 import type { ApiServer } from '../server.ts';
 import { presentOne } from '../table.ts';
 import { updateObject } from './update.ts';
+import { apiFeaturesModule } from '../lazy.ts';
 
 /** The autoscaling/v1 Scale of a workload. Source: kubernetes v1.32 pkg/registry/apps/deployment/storage/storage.go, ScaleREST. */
 function scaleOf(scope: Scope, object: KubeObject): KubeObject {
@@ -111,6 +111,7 @@ export function* patchScale(server: ApiServer, scope: Scope): Process<ApiRespons
  * managedfields/scalehandler.go.
  */
 function* applyScale(server: ApiServer, scope: Scope): Process<ApiResponse<unknown>> {
+  const { applyPatch } = yield* apiFeaturesModule.load();
   const scale = scope.request.body as KubeObject;
   const wrong = scale?.apiVersion !== 'autoscaling/v1' || scale.kind !== 'Scale';
   if (wrong) return respond(badRequest(`invalid object type: ${scale?.apiVersion ?? '/'}, Kind=${scale?.kind ?? ''}`));

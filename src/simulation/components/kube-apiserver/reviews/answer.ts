@@ -21,9 +21,6 @@ const answerers: Readonly<Record<string, Answerer>> = {
   'authorization.k8s.io/subjectaccessreviews': subjectAccessReview,
 };
 
-/** Returns true for review resources, which are never stored. */
-export const isReview = (resource: string): boolean => resource in answerers;
-
 /** Handles the POST of a review and returns it with its status filled in. */
 export function* answerReview(server: ApiServer, scope: Scope): Process<ApiResponse<unknown>> {
   const review = decode(scope, scope.request.body);

@@ -1,26 +1,23 @@
 import type { Secret } from 'kubernetes-types/core/v1.d.ts';
 import type { Typed } from '../../../apimachinery/meta.ts';
 import { isNotFound } from '../../../apimachinery/status.ts';
-import { isFailure, resources, type SharedInformer, type Workqueue } from '../../../client-go/index.ts';
+import { isFailure, resources } from '../../../client-go/index.ts';
 import type { Process } from '../../../engine/index.ts';
 import { bootstrapTokenOf, TOKEN_NAMESPACE } from '../../../kinds/core/bootstrap-token.ts';
-import type { ControllerContext, SyncResult } from '../context.ts';
+import { type ControllerContext, type SyncResult, Controller } from '../context.ts';
 import { textOf } from '../failures.ts';
 
 /** Deletes expired bootstrap tokens. Source: kubernetes v1.32 pkg/controller/bootstrap/tokencleaner.go. */
-export class TokenCleaner {
-  private readonly secrets: SharedInformer<Typed<Secret>>;
-  private readonly queue: Workqueue;
-  private readonly context: ControllerContext;
+export class TokenCleaner extends Controller {
+  private readonly secrets = this.context.informer(resources.secrets);
+  private readonly queue = this.context.queue('token_cleaner');
 
   constructor(context: ControllerContext) {
-    this.context = context;
-    this.secrets = context.informer(resources.secrets);
-    this.queue = context.queue('token_cleaner');
+    super(context);
     const seen = (secret: Typed<Secret>): void => {
       if (bootstrapTokenOf(secret)) this.queue.add(secret.metadata.name!);
     };
-    this.secrets.addHandler({ onAdd: seen, onUpdate: (_old, secret) => seen(secret) });
+    this.secrets.addHandler({ onWrite: seen });
     context.work(this.queue, 1, (key) => this.sync(key));
   }
 

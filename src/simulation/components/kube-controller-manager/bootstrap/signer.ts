@@ -2,10 +2,10 @@ import type { ConfigMap, Secret } from 'kubernetes-types/core/v1.d.ts';
 import { signDetached } from '../../../apimachinery/jwt.ts';
 import type { Typed } from '../../../apimachinery/meta.ts';
 import { isConflict, isNotFound } from '../../../apimachinery/status.ts';
-import { isFailure, resources, type SharedInformer, type Workqueue } from '../../../client-go/index.ts';
+import { isFailure, resources } from '../../../client-go/index.ts';
 import type { Process } from '../../../engine/index.ts';
 import { bootstrapTokenOf } from '../../../kinds/core/bootstrap-token.ts';
-import type { ControllerContext, SyncResult } from '../context.ts';
+import { type ControllerContext, type SyncResult, Controller } from '../context.ts';
 import { textOf } from '../failures.ts';
 
 const NAMESPACE = 'kube-public';
@@ -16,25 +16,21 @@ const PREFIX = 'jws-kubeconfig-';
  * Signs the public cluster-info ConfigMap with every bootstrap token, so that a token's holder can verify it. Source:
  * kubernetes v1.32 pkg/controller/bootstrap/bootstrapsigner.go.
  */
-export class BootstrapSigner {
-  private readonly maps: SharedInformer<Typed<ConfigMap>>;
-  private readonly secrets: SharedInformer<Typed<Secret>>;
-  private readonly queue: Workqueue;
-  private readonly context: ControllerContext;
+export class BootstrapSigner extends Controller {
+  private readonly maps = this.context.informer(resources.configMaps);
+  private readonly secrets = this.context.informer(resources.secrets);
+  private readonly queue = this.context.queue('bootstrap_signer_queue');
 
   constructor(context: ControllerContext) {
-    this.context = context;
-    this.maps = context.informer(resources.configMaps);
-    this.secrets = context.informer(resources.secrets);
-    this.queue = context.queue('bootstrap_signer_queue');
+    super(context);
     const told = ({ metadata: { namespace, name } }: Typed<ConfigMap>): void => {
       if (namespace === NAMESPACE && name === NAME) this.queue.add(NAME);
     };
     const changed = (secret: Typed<Secret>): void => {
       if (bootstrapTokenOf(secret)) this.queue.add(NAME);
     };
-    this.maps.addHandler({ onAdd: told, onUpdate: (_old, map) => told(map) });
-    this.secrets.addHandler({ onAdd: changed, onUpdate: (_old, secret) => changed(secret), onDelete: changed });
+    this.maps.addHandler({ onWrite: told });
+    this.secrets.onChange(changed);
     context.work(this.queue, 1, () => this.sync());
   }
 

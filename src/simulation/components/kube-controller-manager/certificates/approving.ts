@@ -1,10 +1,10 @@
 import type { KubeObject } from '../../../apimachinery/meta.ts';
 import { isConflict, isNotFound } from '../../../apimachinery/status.ts';
-import { isFailure, type SharedInformer, type Workqueue } from '../../../client-go/index.ts';
+import { isFailure } from '../../../client-go/index.ts';
 import { certificateSigningRequests } from '../../../client-go/resources.ts';
 import type { Process } from '../../../engine/index.ts';
 import { readRequest, type Subject } from '../../../kinds/certificates/certification-request.ts';
-import type { ControllerContext, SyncResult } from '../context.ts';
+import { type ControllerContext, type SyncResult, Controller } from '../context.ts';
 import { textOf } from '../failures.ts';
 import { conditionOf, type Csr, KUBELET_CLIENT } from './requests.ts';
 
@@ -22,17 +22,13 @@ interface Recognizer {
  * Approves kubelets' requests for their own client certificates, if they're authorized. Source: kubernetes v1.32
  * pkg/controller/certificates/approver/sarapprove.go.
  */
-export class CsrApprover {
-  private readonly requests: SharedInformer<Csr>;
-  private readonly queue: Workqueue;
-  private readonly context: ControllerContext;
+export class CsrApprover extends Controller {
+  private readonly requests = this.context.informer(certificateSigningRequests);
+  private readonly queue = this.context.queue('certificate');
 
   constructor(context: ControllerContext) {
-    this.context = context;
-    this.requests = context.informer(certificateSigningRequests);
-    this.queue = context.queue('certificate');
-    const seen = (csr: Csr): void => this.queue.add(csr.metadata.name!);
-    this.requests.addHandler({ onAdd: seen, onUpdate: (_old, csr) => seen(csr) });
+    super(context);
+    this.requests.addHandler({ onWrite: (csr) => this.queue.add(csr.metadata.name!) });
     context.work(this.queue, 5, (key) => this.sync(key));
   }
 

@@ -1,21 +1,18 @@
 import { timeToUs } from '../../../apimachinery/time.ts';
-import type { SharedInformer } from '../../../client-go/index.ts';
 import { certificateSigningRequests } from '../../../client-go/resources.ts';
 import type { Process } from '../../../engine/index.ts';
-import type { ControllerContext } from '../context.ts';
+import { type ControllerContext, Controller } from '../context.ts';
 import { conditionOf, type Csr } from './requests.ts';
 
 const HOUR_US = 3_600_000_000;
 const PENDING_US = 24 * HOUR_US;
 
 /** Deletes old CertificateSigningRequests. Source: kubernetes v1.32 pkg/controller/certificates/cleaner/cleaner.go. */
-export class CsrCleaner {
-  private readonly requests: SharedInformer<Csr>;
-  private readonly context: ControllerContext;
+export class CsrCleaner extends Controller {
+  private readonly requests = this.context.informer(certificateSigningRequests);
 
   constructor(context: ControllerContext) {
-    this.context = context;
-    this.requests = context.informer(certificateSigningRequests);
+    super(context);
     context.every(HOUR_US, () => this.pass());
   }
 

@@ -2,11 +2,11 @@ import { encodeBase64, pemOf } from '../../../apimachinery/base64.ts';
 import { sha256Hex } from '../../../apimachinery/sha256.ts';
 import { isConflict, isNotFound } from '../../../apimachinery/status.ts';
 import { formatTime } from '../../../apimachinery/time.ts';
-import { isFailure, type SharedInformer, type Workqueue } from '../../../client-go/index.ts';
+import { isFailure } from '../../../client-go/index.ts';
 import { certificateSigningRequests } from '../../../client-go/resources.ts';
 import type { Process } from '../../../engine/index.ts';
 import { readRequest, type Subject } from '../../../kinds/certificates/certification-request.ts';
-import type { ControllerContext, SyncResult } from '../context.ts';
+import { type ControllerContext, type SyncResult, Controller } from '../context.ts';
 import { textOf } from '../failures.ts';
 import { conditionOf, type Csr, KUBELET_CLIENT, KUBELET_SERVING } from './requests.ts';
 
@@ -23,17 +23,13 @@ const YEAR_SECONDS = 365 * 24 * 3_600;
  * Source: kubernetes v1.32 pkg/controller/certificates/signer/signer.go.
  * Differs: a certificate is readable text that names its subject. It has no key and no signature.
  */
-export class CsrSigner {
-  private readonly requests: SharedInformer<Csr>;
-  private readonly queue: Workqueue;
-  private readonly context: ControllerContext;
+export class CsrSigner extends Controller {
+  private readonly requests = this.context.informer(certificateSigningRequests);
+  private readonly queue = this.context.queue('csrsigning');
 
   constructor(context: ControllerContext) {
-    this.context = context;
-    this.requests = context.informer(certificateSigningRequests);
-    this.queue = context.queue('csrsigning');
-    const seen = (csr: Csr): void => this.queue.add(csr.metadata.name!);
-    this.requests.addHandler({ onAdd: seen, onUpdate: (_old, csr) => seen(csr) });
+    super(context);
+    this.requests.addHandler({ onWrite: (csr) => this.queue.add(csr.metadata.name!) });
     context.work(this.queue, 5, (key) => this.sync(key));
   }
 

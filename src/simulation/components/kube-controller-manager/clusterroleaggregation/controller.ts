@@ -3,10 +3,10 @@ import { compareStrings, deepEqual } from '../../../apimachinery/equality.ts';
 import { selectorFromLabelSelector } from '../../../apimachinery/labels.ts';
 import type { Typed } from '../../../apimachinery/meta.ts';
 import { isConflict, isNotFound } from '../../../apimachinery/status.ts';
-import { isFailure, type SharedInformer, type Workqueue } from '../../../client-go/index.ts';
+import { isFailure } from '../../../client-go/index.ts';
 import { clusterRoles } from '../../../client-go/resources.ts';
 import type { Process } from '../../../engine/index.ts';
-import type { ControllerContext, SyncResult } from '../context.ts';
+import { type ControllerContext, type SyncResult, Controller } from '../context.ts';
 import { textOf } from '../failures.ts';
 
 const AGGREGATED = 'aggregated';
@@ -15,16 +15,13 @@ const AGGREGATED = 'aggregated';
  * Fills each ClusterRole that has an aggregationRule with the rules of the roles that it selects. Source: kubernetes
  * v1.32 pkg/controller/clusterroleaggregation/clusterroleaggregation_controller.go.
  */
-export class ClusterRoleAggregationController {
-  private readonly roles: SharedInformer<Typed<ClusterRole>>;
-  private readonly queue: Workqueue;
-  private readonly context: ControllerContext;
+export class ClusterRoleAggregationController extends Controller {
+  private readonly roles = this.context.informer(clusterRoles);
+  private readonly queue = this.context.queue('ClusterRoleAggregator');
 
   constructor(context: ControllerContext) {
-    this.context = context;
-    this.roles = context.informer(clusterRoles);
+    super(context);
     this.roles.addIndex(AGGREGATED, (role) => (role.aggregationRule ? [''] : []));
-    this.queue = context.queue('ClusterRoleAggregator');
     const all = (): void => this.addAll();
     this.roles.addHandler({ onAdd: all, onUpdate: all, onDelete: all });
     context.work(this.queue, 5, (key) => this.sync(key));

@@ -1,3 +1,5 @@
+import { Controller, type ControllerContext, type SyncResult } from '../context.ts';
+
 import { type KubeObject, objectKey } from '../../../apimachinery/meta.ts';
 import {
   byController,
@@ -6,13 +8,9 @@ import {
   NAMESPACE_INDEX,
   type ResourceClient,
   resources,
-  type SharedInformer,
-  type Workqueue,
 } from '../../../client-go/index.ts';
 import type { Process } from '../../../engine/index.ts';
 import { claim } from '../adoption.ts';
-import type { ControllerContext, SyncResult } from '../context.ts';
-import type { ControlledPods } from '../controlled-pods.ts';
 import type { PodObject } from '../pod-state.ts';
 import { isEmptySelector, selectorMatches } from '../selector.ts';
 import { DeploymentSync, type SyncParts } from './sync.ts';
@@ -25,37 +23,27 @@ const MAX_RETRIES = 15;
  * Rolls Deployments out to their current template by managing ReplicaSets. Source: kubernetes v1.32
  * pkg/controller/deployment/deployment_controller.go.
  */
-export class DeploymentController {
-  private readonly deployments: SharedInformer<DeploymentObject>;
-  private readonly sets: SharedInformer<ReplicaSetObject>;
-  private readonly pods: ControlledPods;
-  private readonly queue: Workqueue;
-  private readonly parts: SyncParts;
-  private readonly context: ControllerContext;
+export class DeploymentController extends Controller {
+  private readonly deployments = this.context.informer(resources.deployments);
+  private readonly sets = this.context.informer(resources.replicaSets);
+  private readonly pods = this.context.controlledPods();
+  private readonly queue = this.context.queue('deployment');
+  private readonly parts: SyncParts = {
+    context: this.context,
+    queue: this.queue,
+    recorder: this.context.recorder('deployment-controller'),
+    deployments: this.context.client.resource(resources.deployments),
+    sets: this.context.client.resource(resources.replicaSets),
+    cachedSet: (namespace, name) => this.sets.get(namespace, name),
+    podsOf: (set) => this.pods.of(set.metadata.uid!).values(),
+  };
 
   constructor(context: ControllerContext) {
-    this.context = context;
-    this.deployments = context.informer(resources.deployments);
+    super(context);
     this.deployments.addIndex(NAMESPACE_INDEX, byNamespace);
-    this.sets = context.informer(resources.replicaSets);
     this.sets.addIndex(CONTROLLER_INDEX, byController);
     this.sets.addIndex('orphans', (set) => (byController(set).length === 0 ? [set.metadata.namespace ?? ''] : []));
-    this.pods = context.controlledPods();
-    this.queue = context.queue('deployment');
-    this.parts = {
-      context,
-      queue: this.queue,
-      recorder: context.recorder('deployment-controller'),
-      deployments: context.client.resource(resources.deployments),
-      sets: context.client.resource(resources.replicaSets),
-      cachedSet: (namespace, name) => this.sets.get(namespace, name),
-      podsOf: (set) => this.pods.of(set.metadata.uid!).values(),
-    };
-    this.deployments.addHandler({
-      onAdd: (object) => this.queue.add(objectKey(object)),
-      onUpdate: (_old, object) => this.queue.add(objectKey(object)),
-      onDelete: (object) => this.queue.add(objectKey(object)),
-    });
+    this.deployments.onChange((object) => this.queue.add(objectKey(object)));
     this.sets.addHandler({
       onAdd: (set) => this.setSeen(set),
       onUpdate: (old, set) => this.setUpdated(old, set),

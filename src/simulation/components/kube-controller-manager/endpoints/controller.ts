@@ -14,7 +14,7 @@ import {
 } from '../../../client-go/index.ts';
 import { endpoints } from '../../../client-go/resources.ts';
 import type { Process } from '../../../engine/index.ts';
-import type { ControllerContext, SyncResult } from '../context.ts';
+import { type ControllerContext, type SyncResult, Controller } from '../context.ts';
 import { isNamespaceTerminating, textOf } from '../failures.ts';
 import { isPodFinished, isPodReady, type PodObject } from '../pod-state.ts';
 import { indexServicesBySelector, servicesOf } from '../services-by-selector.ts';
@@ -39,27 +39,24 @@ interface State {
  * written at most once a second, as with
  * `--endpoint-updates-batch-period=1s`.
  */
-export class EndpointsController {
-  private readonly services: SharedInformer<Typed<Service>>;
+export class EndpointsController extends Controller {
   private readonly pods: SharedInformer<PodObject>;
   private readonly endpoints: SharedInformer<Typed<Endpoints>>;
   private readonly queue: Workqueue;
   private readonly states = new Map<string, State>();
   private readonly triggerTimes = new TriggerTimes();
   private readonly recorder: EventRecorder;
-  private readonly context: ControllerContext;
+  private readonly services = this.context.informer(resources.services);
 
   constructor(context: ControllerContext) {
-    this.context = context;
-    this.services = context.informer(resources.services);
+    super(context);
     indexServicesBySelector(this.services);
     this.pods = context.informer(resources.pods);
     this.pods.addIndex(NAMESPACE_INDEX, byNamespace);
     this.endpoints = context.informer(endpoints);
     this.queue = context.queue('endpoint', { baseDelayUs: 1_000_000 });
     this.recorder = context.recorder('endpoint-controller');
-    const seen = (service: Typed<Service>): void => this.serviceSeen(service);
-    this.services.addHandler({ onAdd: seen, onUpdate: (_old, service) => seen(service), onDelete: seen });
+    this.services.onChange((service) => this.serviceSeen(service));
     this.endpoints.addHandler({ onDelete: (object) => this.queue.add(objectKey(object)) });
     this.pods.addHandler({
       onAdd: (pod) => this.podSeen(pod, pod),

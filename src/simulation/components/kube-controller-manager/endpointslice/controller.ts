@@ -9,7 +9,7 @@ import {
   type Workqueue,
 } from '../../../client-go/index.ts';
 import type { Process } from '../../../engine/index.ts';
-import type { ControllerContext, SyncResult } from '../context.ts';
+import { type ControllerContext, type SyncResult, Controller } from '../context.ts';
 import type { NodeObject } from '../node-conditions.ts';
 import { isPodFinished, isPodReady, type PodObject } from '../pod-state.ts';
 import { indexPodsByNode, podsOnNode } from '../pods-by-node.ts';
@@ -29,19 +29,17 @@ const SERVICE_INDEX = 'service';
  * Differs: a sync checks only the pods that changed, unless the Service itself changed. There is one address family,
  * and topology hints are set only for `trafficDistribution`.
  */
-export class EndpointSliceController {
-  private readonly services: SharedInformer<ServiceObject>;
+export class EndpointSliceController extends Controller {
   private readonly pods: SharedInformer<PodObject>;
   private readonly slices: SharedInformer<SliceObject>;
   private readonly queue: Workqueue;
   private readonly recorder: EventRecorder;
   private readonly states = new Map<string, ServiceState>();
   private readonly reconciler: Reconciler;
-  private readonly context: ControllerContext;
+  private readonly services = this.context.informer(resources.services);
 
   constructor(context: ControllerContext) {
-    this.context = context;
-    this.services = context.informer(resources.services);
+    super(context);
     indexServicesBySelector(this.services);
     this.pods = context.informer(resources.pods);
     this.pods.addIndex(NAMESPACE_INDEX, byNamespace);
@@ -53,8 +51,7 @@ export class EndpointSliceController {
     this.recorder = context.recorder('endpoint-slice-controller');
     this.reconciler = new Reconciler(context, this.pods, nodes);
     this.services.addHandler({
-      onAdd: (service) => this.serviceSeen(service),
-      onUpdate: (_old, service) => this.serviceSeen(service),
+      onWrite: (service) => this.serviceSeen(service),
       onDelete: (service) => this.serviceGone(service),
     });
     this.pods.addHandler({
@@ -62,11 +59,7 @@ export class EndpointSliceController {
       onUpdate: (old, pod) => this.podUpdated(old, pod),
       onDelete: (pod) => this.podGone(pod),
     });
-    this.slices.addHandler({
-      onAdd: (slice) => this.sliceSeen(slice),
-      onUpdate: (_old, slice) => this.sliceSeen(slice),
-      onDelete: (slice) => this.sliceGone(slice),
-    });
+    this.slices.addHandler({ onWrite: (slice) => this.sliceSeen(slice), onDelete: (slice) => this.sliceGone(slice) });
     nodes.addHandler({
       onAdd: (node) => this.nodeChanged(node),
       onUpdate: (old, node) => !deepEqual(old.metadata.labels, node.metadata.labels) && this.nodeChanged(node),

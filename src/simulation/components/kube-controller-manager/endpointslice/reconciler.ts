@@ -1,15 +1,9 @@
 import type { EndpointPort } from 'kubernetes-types/discovery/v1.d.ts';
 import { selectorFromSet } from '../../../apimachinery/labels.ts';
 import { isNotFound, type Status } from '../../../apimachinery/status.ts';
-import {
-  NAMESPACE_INDEX,
-  isFailure,
-  type ResourceClient,
-  resources,
-  type SharedInformer,
-} from '../../../client-go/index.ts';
+import { NAMESPACE_INDEX, isFailure, resources, type SharedInformer } from '../../../client-go/index.ts';
 import type { Process } from '../../../engine/index.ts';
-import type { ControllerContext, SyncResult } from '../context.ts';
+import { type ControllerContext, type SyncResult, Controller } from '../context.ts';
 import { isNamespaceTerminating, textOf } from '../failures.ts';
 import type { NodeObject } from '../node-conditions.ts';
 import type { PodObject } from '../pod-state.ts';
@@ -34,18 +28,16 @@ interface Desired {
 }
 
 /** Source: kubernetes v1.32 staging/src/k8s.io/endpointslice/reconciler.go. */
-export class Reconciler {
+export class Reconciler extends Controller {
   readonly triggerTimes = new TriggerTimes();
-  private readonly context: ControllerContext;
   private readonly pods: SharedInformer<PodObject>;
   private readonly nodes: SharedInformer<NodeObject>;
-  private readonly door: ResourceClient<SliceObject>;
+  private readonly door = this.context.client.resource(resources.endpointSlices);
 
   constructor(context: ControllerContext, pods: SharedInformer<PodObject>, nodes: SharedInformer<NodeObject>) {
-    this.context = context;
+    super(context);
     this.pods = pods;
     this.nodes = nodes;
-    this.door = context.client.resource(resources.endpointSlices);
   }
 
   *reconcile(key: string, service: ServiceObject, state: ServiceState): Process<SyncResult> {

@@ -2,16 +2,10 @@ import type { Service } from 'kubernetes-types/core/v1.d.ts';
 import { deepEqual } from '../../../apimachinery/equality.ts';
 import { objectKey, splitKey, type Typed } from '../../../apimachinery/meta.ts';
 import { isNotFound } from '../../../apimachinery/status.ts';
-import {
-  type EventRecorder,
-  isFailure,
-  resources,
-  type SharedInformer,
-  type Workqueue,
-} from '../../../client-go/index.ts';
+import { isFailure, resources, type SharedInformer } from '../../../client-go/index.ts';
 import { endpoints } from '../../../client-go/resources.ts';
 import type { Process } from '../../../engine/index.ts';
-import type { ControllerContext, SyncResult } from '../context.ts';
+import { type ControllerContext, type SyncResult, Controller } from '../context.ts';
 import type { SliceObject } from '../endpointslice/endpoint.ts';
 import { MANAGED_BY, SERVICE_NAME } from '../endpointslice/slice.ts';
 import { isNamespaceTerminating, textOf } from '../failures.ts';
@@ -35,22 +29,16 @@ const LEADER = 'control-plane.alpha.kubernetes.io/leader';
  * Mirrors manually created Endpoints of Services without a selector into EndpointSlices, which proxies read. Source:
  * kubernetes v1.32 pkg/controller/endpointslicemirroring/endpointslicemirroring_controller.go and reconciler.go.
  */
-export class EndpointSliceMirroringController {
-  private readonly services: SharedInformer<Typed<Service>>;
-  private readonly endpoints: SharedInformer<EndpointsObject>;
-  private readonly slices: SharedInformer<SliceObject>;
-  private readonly queue: Workqueue;
-  private readonly recorder: EventRecorder;
-  private readonly context: ControllerContext;
+export class EndpointSliceMirroringController extends Controller {
+  private readonly services = this.context.informer(resources.services);
+  private readonly endpoints = this.context.informer(endpoints) as unknown as SharedInformer<EndpointsObject>;
+  private readonly slices = this.context.informer(resources.endpointSlices);
+  private readonly queue = this.context.queue('endpoint_slice_mirroring', { baseDelayUs: 1_000_000 });
+  private readonly recorder = this.context.recorder('endpoint-slice-mirroring-controller');
 
   constructor(context: ControllerContext) {
-    this.context = context;
-    this.services = context.informer(resources.services);
-    this.endpoints = context.informer(endpoints) as unknown as SharedInformer<EndpointsObject>;
-    this.slices = context.informer(resources.endpointSlices);
+    super(context);
     this.slices.addIndex(MIRROR_INDEX, (slice) => [mirroredKey(slice) ?? '']);
-    this.queue = context.queue('endpoint_slice_mirroring', { baseDelayUs: 1_000_000 });
-    this.recorder = context.recorder('endpoint-slice-mirroring-controller');
     const mirrorable = (object: EndpointsObject): void =>
       void (shouldMirror(object) && this.queue.add(objectKey(object)));
     this.endpoints.addHandler({
@@ -72,7 +60,7 @@ export class EndpointSliceMirroringController {
     });
     const touched = (slice: SliceObject): void =>
       void (mirroredKey(slice) !== undefined && this.queue.add(mirroredKey(slice)!));
-    this.slices.addHandler({ onAdd: touched, onUpdate: (_old, slice) => touched(slice), onDelete: touched });
+    this.slices.onChange(touched);
     context.work(this.queue, WORKERS, (key) => this.sync(key));
   }
 

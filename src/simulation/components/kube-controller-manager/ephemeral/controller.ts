@@ -1,10 +1,10 @@
 import { objectKey } from '../../../apimachinery/meta.ts';
 import { isAlreadyExists } from '../../../apimachinery/status.ts';
-import { type EventRecorder, isFailure, resources, type SharedInformer } from '../../../client-go/index.ts';
+import { isFailure, resources } from '../../../client-go/index.ts';
 import { persistentVolumeClaims } from '../../../client-go/resources.ts';
 import type { Process } from '../../../engine/index.ts';
 import { ephemeralClaimName } from '../claims-of-pod.ts';
-import type { ControllerContext, SyncResult } from '../context.ts';
+import { type ControllerContext, type SyncResult, Controller } from '../context.ts';
 import { textOf } from '../failures.ts';
 import { isPodTerminating, type PodObject } from '../pod-state.ts';
 import type { ClaimObject } from '../persistentvolume/matching.ts';
@@ -13,17 +13,13 @@ import type { ClaimObject } from '../persistentvolume/matching.ts';
  * Creates the PVCs of generic ephemeral volumes. The pod owns them, so they're deleted with it. Source: kubernetes
  * v1.32 pkg/controller/volume/ephemeral/controller.go.
  */
-export class EphemeralVolumeController {
-  private readonly pods: SharedInformer<PodObject>;
-  private readonly claims: SharedInformer<ClaimObject>;
-  private readonly recorder: EventRecorder;
-  private readonly context: ControllerContext;
+export class EphemeralVolumeController extends Controller {
+  private readonly pods = this.context.informer(resources.pods);
+  private readonly claims = this.context.informer(persistentVolumeClaims);
+  private readonly recorder = this.context.recorder('ephemeral_volume');
 
   constructor(context: ControllerContext) {
-    this.context = context;
-    this.pods = context.informer(resources.pods);
-    this.claims = context.informer(persistentVolumeClaims);
-    this.recorder = context.recorder('ephemeral_volume');
+    super(context);
     const queue = context.queue('ephemeral_volume');
     this.pods.addHandler({
       onAdd: (pod) => pod.spec?.volumes?.some(({ ephemeral }) => ephemeral) && queue.add(objectKey(pod)),

@@ -1,8 +1,7 @@
 import type { KubeObject } from '../../../apimachinery/meta.ts';
-import type { Workqueue } from '../../../client-go/index.ts';
 import type { Process } from '../../../engine/index.ts';
 import { kindByKind, kinds } from '../../../kinds/registry.ts';
-import type { ControllerContext, SyncResult } from '../context.ts';
+import { type ControllerContext, type SyncResult, Controller } from '../context.ts';
 import { type CustomKind, discoverCustomKinds } from '../custom-kinds.ts';
 import { Collector, type Collected } from './collector.ts';
 import { type GraphNode, OwnerGraph, sameOwnership } from './graph.ts';
@@ -21,19 +20,16 @@ const IGNORED = new Set(['events']);
  * pkg/controller/garbagecollector. Differs: the monitor for a custom kind keeps running after the kind is removed, and
  * its requests are rejected. New kinds are discovered every 30 s, as in Kubernetes.
  */
-export class GarbageCollector {
+export class GarbageCollector extends Controller {
   private readonly graph: OwnerGraph;
   private readonly collector: Collector;
-  private readonly deleteQueue: Workqueue;
-  private readonly orphanQueue: Workqueue;
-  private readonly context: ControllerContext;
   /** By group and kind. */
   private readonly custom = new Map<string, CustomKind>();
+  private readonly deleteQueue = this.context.queue('garbage_collector_attempt_to_delete');
+  private readonly orphanQueue = this.context.queue('garbage_collector_attempt_to_orphan');
 
   constructor(context: ControllerContext) {
-    this.context = context;
-    this.deleteQueue = context.queue('garbage_collector_attempt_to_delete');
-    this.orphanQueue = context.queue('garbage_collector_attempt_to_orphan');
+    super(context);
     const look = (node: GraphNode): void => this.deleteQueue.add(node.identity.uid);
     this.graph = new OwnerGraph({ delete: look, orphan: (node) => this.orphanQueue.add(node.identity.uid) });
     this.collector = new Collector(context.client, this.graph, look, (group, kind) =>

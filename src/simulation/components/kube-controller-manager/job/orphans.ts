@@ -32,7 +32,7 @@ export function releaseOrphans(
     if (isTracked(pod) && (pod.metadata.deletionTimestamp || controllerOf(pod) === undefined) && isOrphan(pod))
       queue.add(objectKey(pod));
   };
-  pods.informer.addHandler({ onAdd: seen, onUpdate: (_old, pod) => seen(pod) });
+  pods.informer.addHandler({ onWrite: seen });
   jobs.addHandler({
     onDelete: (job) => {
       for (const [key, pod] of pods.of(job.metadata.uid!)) if (isTracked(pod)) queue.add(key);

@@ -12,6 +12,7 @@ import {
   isTracked,
   type JobObject,
   restartsOf,
+  jobCondition,
 } from './objects.ts';
 import { successByPolicy } from './success-policy.ts';
 
@@ -197,4 +198,11 @@ export function backoffRemainingUs({ failures, lastUs }: Backoff, nowUs: number)
   if (failures === 0) return 0;
   const delayUs = failures > 7 ? 600_000_000 : Math.min(10_000_000 * (1 << (failures - 1)), 600_000_000);
   return Math.max(0, lastUs + delayUs - nowUs);
+}
+
+/** Returns the outcome already recorded in the conditions, which is final. */
+export function verdictFromConditions(job: JobObject): JobVerdict | undefined {
+  const [failure, success] = [jobCondition(job, 'FailureTarget'), jobCondition(job, 'SuccessCriteriaMet')];
+  if (failure) return { type: 'Failed', reason: failure.reason ?? '', message: failure.message ?? '' };
+  return success && { type: 'Complete', reason: success.reason ?? '', message: success.message ?? '' };
 }

@@ -8,7 +8,7 @@ import {
   type Workqueue,
 } from '../../../client-go/index.ts';
 import type { Process } from '../../../engine/index.ts';
-import type { ControllerContext, SyncResult } from '../context.ts';
+import { type ControllerContext, type SyncResult, Controller } from '../context.ts';
 import { textOf } from '../failures.ts';
 import { CidrSet, networkStart } from './cidr-set.ts';
 
@@ -19,17 +19,16 @@ const WORKERS = 30;
  * pkg/controller/nodeipam/ipam/range_allocator.go. Differs: a node's pod CIDR is derived from the last number of its IP
  * address, so it doesn't depend on the order of other events. A real cluster assigns CIDRs in sequence.
  */
-export class NodeIpamController {
+export class NodeIpamController extends Controller {
   private readonly nodes: SharedInformer<Typed<Node>>;
   private readonly queue: Workqueue;
   private readonly recorder: EventRecorder;
   private readonly networks: CidrSet;
   /** Each node's CIDR, including allocations that the cache hasn't seen yet. */
   private readonly allocated = new Map<string, string>();
-  private readonly context: ControllerContext;
 
   constructor(context: ControllerContext) {
-    this.context = context;
+    super(context);
     const { clusterCidr, nodeCidrMaskSize } = context.config;
     this.networks = new CidrSet(clusterCidr === '' ? '10.244.0.0/16' : clusterCidr, nodeCidrMaskSize);
     this.nodes = context.informer(resources.nodes);
@@ -37,8 +36,7 @@ export class NodeIpamController {
     this.recorder = context.recorder('cidrAllocator');
     if (clusterCidr === '') return;
     this.nodes.addHandler({
-      onAdd: (node) => this.seen(node),
-      onUpdate: (_old, node) => this.seen(node),
+      onWrite: (node) => this.seen(node),
       onDelete: (node) => this.queue.add(node.metadata.name!),
     });
     context.work(this.queue, WORKERS, (key) => this.sync(key));

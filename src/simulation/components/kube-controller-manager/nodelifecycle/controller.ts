@@ -11,7 +11,7 @@ import {
   type Workqueue,
 } from '../../../client-go/index.ts';
 import { type Process, runAll } from '../../../engine/index.ts';
-import type { ControllerContext, SyncResult } from '../context.ts';
+import { type ControllerContext, type SyncResult, Controller } from '../context.ts';
 import { nodeCondition } from '../../../kinds/core/node/conditions.ts';
 import type { NodeObject } from '../node-conditions.ts';
 import { type PodObject, withPodCondition } from '../pod-state.ts';
@@ -50,9 +50,7 @@ interface Pass {
  * Monitors node health. It sets silent nodes' conditions to Unknown, taints them, and marks their pods not ready.
  * Source: kubernetes v1.32 pkg/controller/nodelifecycle/node_lifecycle_controller.go.
  */
-export class NodeLifecycleController {
-  private readonly nodes: SharedInformer<NodeObject>;
-  private readonly pods: SharedInformer<PodObject>;
+export class NodeLifecycleController extends Controller {
   private readonly leases: SharedInformer<Typed<Lease>>;
   private readonly door: ResourceClient<NodeObject>;
   private readonly podClient: ResourceClient<PodObject>;
@@ -63,12 +61,11 @@ export class NodeLifecycleController {
   private readonly known = new Map<string, Known>();
   private readonly podsToRetry = new Set<string>();
   private readonly disruption: Disruption;
-  private readonly context: ControllerContext;
+  private readonly nodes = this.context.informer(resources.nodes);
+  private readonly pods = this.context.informer(resources.pods);
 
   constructor(context: ControllerContext) {
-    this.context = context;
-    this.nodes = context.informer(resources.nodes);
-    this.pods = context.informer(resources.pods);
+    super(context);
     indexPodsByNode(this.pods);
     this.leases = context.leases();
     this.door = context.client.resource(resources.nodes);

@@ -1,6 +1,6 @@
 import type { ResourceClient } from '../../../client-go/index.ts';
 import type { Process } from '../../../engine/index.ts';
-import type { ControllerContext } from '../context.ts';
+import { type ControllerContext, Controller } from '../context.ts';
 import { nodeCondition } from '../../../kinds/core/node/conditions.ts';
 import { hasTaint, type NodeObject, NOT_READY_TAINT, UNREACHABLE_TAINT } from '../node-conditions.ts';
 import { noExecuteChange, swapTaints } from './taints.ts';
@@ -20,16 +20,15 @@ interface Seen {
  * Applies NoExecute taints in each zone, at a rate that depends on the zone's health. Source: kubernetes v1.32
  * pkg/controller/nodelifecycle/node_lifecycle_controller.go, doNoExecuteTaintingPass and handleDisruption.
  */
-export class Disruption {
+export class Disruption extends Controller {
   private readonly queues = new Map<string, ZoneQueue>();
   private readonly states = new Map<string, ZoneState>();
-  private readonly context: ControllerContext;
   private readonly nodes: ResourceClient<NodeObject>;
   private cached: (name: string) => NodeObject | undefined = () => undefined;
   private tainting = false;
 
   constructor(context: ControllerContext, nodes: ResourceClient<NodeObject>) {
-    this.context = context;
+    super(context);
     this.nodes = nodes;
     const { queues } = this;
     // Report the nodes waiting for a NoExecute taint as queued work.

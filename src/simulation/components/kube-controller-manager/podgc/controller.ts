@@ -9,7 +9,7 @@ import {
   type Workqueue,
 } from '../../../client-go/index.ts';
 import type { Process } from '../../../engine/index.ts';
-import type { ControllerContext } from '../context.ts';
+import { type ControllerContext, Controller } from '../context.ts';
 import { textOf } from '../failures.ts';
 import { isNodeReady } from '../../../kinds/core/node/conditions.ts';
 import { hasTaint, type NodeObject, OUT_OF_SERVICE_TAINT } from '../node-conditions.ts';
@@ -30,8 +30,7 @@ const QUARANTINE_US = 40_000_000;
  * kubernetes v1.32 pkg/controller/podgc/gc_controller.go. Differs: the pods of deleted nodes are deleted node by node,
  * always in the same order. The real order is random, which matters when their replacements compete for capacity.
  */
-export class PodGcController {
-  private readonly pods: SharedInformer<PodObject>;
+export class PodGcController extends Controller {
   private readonly nodes: SharedInformer<NodeObject>;
   private readonly door: ResourceClient<PodObject>;
   private readonly nodeQueue: Workqueue;
@@ -40,20 +39,15 @@ export class PodGcController {
   private readonly terminating = new Map<string, PodObject>();
   private readonly finished = new Map<string, PodObject>();
   private readonly seen = new Map<string, PodObject>();
-  private readonly context: ControllerContext;
+  private readonly pods = this.context.informer(resources.pods);
 
   constructor(context: ControllerContext) {
-    this.context = context;
-    this.pods = context.informer(resources.pods);
+    super(context);
     indexPodsByNode(this.pods);
     this.nodes = context.informer(resources.nodes);
     this.door = context.client.resource(resources.pods);
     this.nodeQueue = context.queue('orphaned_pods_nodes');
-    this.pods.addHandler({
-      onAdd: (pod) => this.note(pod),
-      onUpdate: (_old, pod) => this.note(pod),
-      onDelete: (pod) => this.forget(pod),
-    });
+    this.pods.addHandler({ onWrite: (pod) => this.note(pod), onDelete: (pod) => this.forget(pod) });
     context.every(PERIOD_US, () => this.collect());
   }
 

@@ -1,30 +1,27 @@
-import type { KubeObject } from '../../../apimachinery/meta.ts';
-import { objectKey } from '../../../apimachinery/meta.ts';
+import { type KubeObject, objectKey } from '../../../apimachinery/meta.ts';
 import { isNotFound } from '../../../apimachinery/status.ts';
 import { isFailure, type Resource, resources, type SharedInformer, type Workqueue } from '../../../client-go/index.ts';
 import { persistentVolumeClaims, persistentVolumes } from '../../../client-go/resources.ts';
 import type { Process } from '../../../engine/index.ts';
 import { CLAIM_INDEX, claimsOf } from '../claims-of-pod.ts';
-import type { ControllerContext, SyncResult } from '../context.ts';
+import { type ControllerContext, type SyncResult, Controller } from '../context.ts';
 import { textOf } from '../failures.ts';
 import { isPodFinished, type PodObject } from '../pod-state.ts';
 
 /** Prevents the deletion of an object in use by keeping its finalizer until it's unused. */
-abstract class Protection {
+abstract class Protection extends Controller {
   protected readonly queue: Workqueue;
   protected readonly informer: SharedInformer<KubeObject>;
-  protected readonly context: ControllerContext;
   private readonly resource: Resource<KubeObject>;
   private readonly finalizer: string;
 
   constructor(context: ControllerContext, resource: Resource<KubeObject>, finalizer: string) {
-    this.context = context;
+    super(context);
     this.resource = resource;
     this.finalizer = finalizer;
     this.queue = context.queue(finalizer);
     this.informer = context.informer(resource);
-    const seen = (object: KubeObject): void => this.queue.add(objectKey(object));
-    this.informer.addHandler({ onAdd: seen, onUpdate: (_old, object) => seen(object) });
+    this.informer.addHandler({ onWrite: (object) => this.queue.add(objectKey(object)) });
   }
 
   protected abstract inUse(object: KubeObject, key: string): boolean;

@@ -1,5 +1,4 @@
-import type { Status } from '../../../apimachinery/status.ts';
-import { isNotFound } from '../../../apimachinery/status.ts';
+import { type Status, isNotFound } from '../../../apimachinery/status.ts';
 import { type KubeObject, objectKey } from '../../../apimachinery/meta.ts';
 import { formatTime } from '../../../apimachinery/time.ts';
 import {
@@ -16,8 +15,7 @@ import {
 import { type Process, runAll } from '../../../engine/index.ts';
 import { claim } from '../adoption.ts';
 import { slowStartBatch } from '../batch.ts';
-import type { ControllerContext, SyncResult } from '../context.ts';
-import type { ControlledPods } from '../controlled-pods.ts';
+import { type ControllerContext, type SyncResult, Controller } from '../context.ts';
 import { Expectations } from '../expectations.ts';
 import { textOf } from '../failures.ts';
 import { PodControl, podFromTemplate } from '../pod-control.ts';
@@ -37,21 +35,19 @@ const WORKERS = 5;
  * Keeps the number of active pods equal to spec.replicas. With a different `Flavour`, it also handles
  * ReplicationControllers. Source: kubernetes v1.32 pkg/controller/replicaset/replica_set.go.
  */
-export class ReplicaSetController {
+export class ReplicaSetController extends Controller {
   private readonly sets: SharedInformer<ReplicaSetObject>;
   private readonly queue: Workqueue;
   private readonly expectations: Expectations;
   private readonly podControl: PodControl;
   private readonly door: ResourceClient<ReplicaSetObject>;
   private readonly podClient: ResourceClient<PodObject>;
-  private readonly context: ControllerContext;
   private readonly flavour: Flavour;
-  private readonly pods: ControlledPods;
+  private readonly pods = this.context.controlledPods();
 
   constructor(context: ControllerContext, flavour: Flavour) {
-    this.context = context;
+    super(context);
     this.flavour = flavour;
-    this.pods = context.controlledPods();
     this.sets = context.informer(flavour.resource);
     this.sets.addIndex(CONTROLLER_INDEX, byController);
     this.sets.addIndex(NAMESPACE_INDEX, byNamespace);
@@ -60,11 +56,7 @@ export class ReplicaSetController {
     this.podControl = new PodControl(context.client, context.recorder(flavour.component));
     this.door = context.client.resource(flavour.resource);
     this.podClient = context.client.resource(resources.pods);
-    this.sets.addHandler({
-      onAdd: (set) => this.queue.add(objectKey(set)),
-      onUpdate: (_old, set) => this.queue.add(objectKey(set)),
-      onDelete: (set) => this.setDeleted(set),
-    });
+    this.sets.addHandler({ onWrite: (set) => this.queue.add(objectKey(set)), onDelete: (set) => this.setDeleted(set) });
     this.pods.informer.addHandler({
       onAdd: (pod) => this.podAdded(pod),
       onUpdate: (old, pod) => this.podUpdated(old, pod),

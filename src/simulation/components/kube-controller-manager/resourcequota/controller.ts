@@ -2,22 +2,16 @@ import type { Pod, Service } from 'kubernetes-types/core/v1.d.ts';
 import { deepEqual } from '../../../apimachinery/equality.ts';
 import { type KubeObject, objectKey } from '../../../apimachinery/meta.ts';
 import { isNotFound } from '../../../apimachinery/status.ts';
-import {
-  byNamespace,
-  isFailure,
-  NAMESPACE_INDEX,
-  type SharedInformer,
-  type Workqueue,
-} from '../../../client-go/index.ts';
+import { byNamespace, isFailure, NAMESPACE_INDEX, type SharedInformer } from '../../../client-go/index.ts';
 import { resourceQuotas } from '../../../client-go/resources.ts';
 import type { Process } from '../../../engine/index.ts';
 import { countedSpec, mayBeResized } from '../../../kinds/core/pod/resize-status.ts';
 import { evaluatorFor } from '../../../kinds/quota/evaluator.ts';
 import { isCharged } from '../../../kinds/quota/pods.ts';
 import { kinds } from '../../../kinds/registry.ts';
-import type { ControllerContext, SyncResult } from '../context.ts';
+import { type ControllerContext, type SyncResult, Controller } from '../context.ts';
 import { textOf } from '../failures.ts';
-import { counts, type QuotaObject, usageOf } from './usage.ts';
+import { counts, usageOf } from './usage.ts';
 
 const WORKERS = 5;
 /** --resource-quota-sync-period. */
@@ -27,17 +21,14 @@ const RESYNC_US = 300_000_000;
  * Recalculates each quota's usage every five minutes and when a counted object is removed. Admission charges new
  * objects. Source: kubernetes v1.32 pkg/controller/resourcequota/resource_quota_controller.go.
  */
-export class ResourceQuotaController {
-  private readonly quotas: SharedInformer<QuotaObject>;
+export class ResourceQuotaController extends Controller {
   private readonly contents = new Map<string, SharedInformer<KubeObject>>();
-  private readonly queue: Workqueue;
-  private readonly context: ControllerContext;
+  private readonly quotas = this.context.informer(resourceQuotas);
+  private readonly queue = this.context.queue('resourcequota_primary');
 
   constructor(context: ControllerContext) {
-    this.context = context;
-    this.quotas = context.informer(resourceQuotas);
+    super(context);
     this.quotas.addIndex(NAMESPACE_INDEX, byNamespace);
-    this.queue = context.queue('resourcequota_primary');
     this.quotas.addHandler({
       onAdd: (quota) => this.queue.add(objectKey(quota)),
       onUpdate: (old, quota) => {

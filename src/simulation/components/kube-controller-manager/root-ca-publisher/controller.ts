@@ -1,9 +1,9 @@
-import type { ConfigMap, Namespace } from 'kubernetes-types/core/v1.d.ts';
+import type { ConfigMap } from 'kubernetes-types/core/v1.d.ts';
 import type { Typed } from '../../../apimachinery/meta.ts';
 import { isAlreadyExists, isNotFound } from '../../../apimachinery/status.ts';
-import { isFailure, resources, type SharedInformer, type Workqueue } from '../../../client-go/index.ts';
+import { isFailure, resources } from '../../../client-go/index.ts';
 import type { Process } from '../../../engine/index.ts';
-import type { ControllerContext, SyncResult } from '../context.ts';
+import { type ControllerContext, type SyncResult, Controller } from '../context.ts';
 import { isNamespaceTerminating, textOf } from '../failures.ts';
 
 const NAME = 'kube-root-ca.crt';
@@ -15,21 +15,14 @@ const TEXT =
  * Publishes the cluster's CA certificate in every namespace, so that pods can verify the API server. Source: kubernetes
  * v1.32 pkg/controller/certificates/rootcacertpublisher/publisher.go.
  */
-export class RootCaPublisher {
-  private readonly namespaces: SharedInformer<Typed<Namespace>>;
-  private readonly maps: SharedInformer<Typed<ConfigMap>>;
-  private readonly queue: Workqueue;
-  private readonly context: ControllerContext;
+export class RootCaPublisher extends Controller {
+  private readonly namespaces = this.context.informer(resources.namespaces);
+  private readonly maps = this.context.informer(resources.configMaps);
+  private readonly queue = this.context.queue('root_ca_cert_publisher');
 
   constructor(context: ControllerContext) {
-    this.context = context;
-    this.namespaces = context.informer(resources.namespaces);
-    this.maps = context.informer(resources.configMaps);
-    this.queue = context.queue('root_ca_cert_publisher');
-    this.namespaces.addHandler({
-      onAdd: (namespace) => this.queue.add(namespace.metadata.name!),
-      onUpdate: (_old, namespace) => this.queue.add(namespace.metadata.name!),
-    });
+    super(context);
+    this.namespaces.addHandler({ onWrite: (namespace) => this.queue.add(namespace.metadata.name!) });
     const changed = (map: Typed<ConfigMap>): void => {
       if (map.metadata.name === NAME) this.queue.add(map.metadata.namespace!);
     };

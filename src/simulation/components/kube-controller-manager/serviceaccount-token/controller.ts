@@ -3,9 +3,9 @@ import { encodeBase64 } from '../../../apimachinery/base64.ts';
 import { signToken } from '../../../apimachinery/jwt.ts';
 import { objectKey, splitKey, type Typed } from '../../../apimachinery/meta.ts';
 import { isConflict, isNotFound } from '../../../apimachinery/status.ts';
-import { isFailure, resources, type SharedInformer, type Workqueue } from '../../../client-go/index.ts';
+import { isFailure, resources } from '../../../client-go/index.ts';
 import type { Process } from '../../../engine/index.ts';
-import type { ControllerContext, SyncResult } from '../context.ts';
+import { type ControllerContext, type SyncResult, Controller } from '../context.ts';
 import { textOf } from '../failures.ts';
 
 const TYPE = 'kubernetes.io/service-account-token';
@@ -19,24 +19,20 @@ const KEY_FILE = '/etc/kubernetes/pki/sa.key';
  * Fills Secrets of type service-account-token with a non-expiring token, and deletes them with their ServiceAccount.
  * Source: kubernetes v1.32 pkg/controller/serviceaccount/tokens_controller.go.
  */
-export class TokensController {
-  private readonly accounts: SharedInformer<Typed<ServiceAccount>>;
-  private readonly secrets: SharedInformer<Typed<Secret>>;
-  private readonly queue: Workqueue;
-  private readonly context: ControllerContext;
+export class TokensController extends Controller {
+  private readonly accounts = this.context.informer(resources.serviceAccounts);
+  private readonly secrets = this.context.informer(resources.secrets);
+  private readonly queue = this.context.queue('serviceaccount_tokens_secret');
 
   constructor(context: ControllerContext) {
-    this.context = context;
-    this.accounts = context.informer(resources.serviceAccounts);
-    this.secrets = context.informer(resources.secrets);
+    super(context);
     this.secrets.addIndex(BY_ACCOUNT, ({ type, metadata: { namespace, annotations } }) =>
       type === TYPE ? [`${namespace}/${annotations?.[NAME]}`] : [],
     );
-    this.queue = context.queue('serviceaccount_tokens_secret');
     const changed = (secret: Typed<Secret>): void => {
       if (secret.type === TYPE) this.queue.add(objectKey(secret));
     };
-    this.secrets.addHandler({ onAdd: changed, onUpdate: (_old, secret) => changed(secret) });
+    this.secrets.addHandler({ onWrite: changed });
     this.accounts.addHandler({ onAdd: (account) => this.look(account), onDelete: (account) => this.look(account) });
     context.work(this.queue, 1, (key) => this.sync(key));
   }

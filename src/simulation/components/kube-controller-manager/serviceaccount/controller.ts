@@ -1,30 +1,23 @@
-import type { Namespace, ServiceAccount } from 'kubernetes-types/core/v1.d.ts';
+import type { ServiceAccount } from 'kubernetes-types/core/v1.d.ts';
 import type { Typed } from '../../../apimachinery/meta.ts';
 import { isAlreadyExists } from '../../../apimachinery/status.ts';
-import { isFailure, resources, type SharedInformer, type Workqueue } from '../../../client-go/index.ts';
+import { isFailure, resources } from '../../../client-go/index.ts';
 import type { Process } from '../../../engine/index.ts';
-import type { ControllerContext, SyncResult } from '../context.ts';
+import { type ControllerContext, type SyncResult, Controller } from '../context.ts';
 import { isNamespaceTerminating, textOf } from '../failures.ts';
 
 /**
  * Gives each active namespace its ServiceAccount `default`.
  * Source: kubernetes v1.32 pkg/controller/serviceaccount/serviceaccounts_controller.go.
  */
-export class ServiceAccountController {
-  private readonly namespaces: SharedInformer<Typed<Namespace>>;
-  private readonly accounts: SharedInformer<Typed<ServiceAccount>>;
-  private readonly queue: Workqueue;
-  private readonly context: ControllerContext;
+export class ServiceAccountController extends Controller {
+  private readonly namespaces = this.context.informer(resources.namespaces);
+  private readonly accounts = this.context.informer(resources.serviceAccounts);
+  private readonly queue = this.context.queue('serviceaccount');
 
   constructor(context: ControllerContext) {
-    this.context = context;
-    this.namespaces = context.informer(resources.namespaces);
-    this.accounts = context.informer(resources.serviceAccounts);
-    this.queue = context.queue('serviceaccount');
-    this.namespaces.addHandler({
-      onAdd: (namespace) => this.queue.add(namespace.metadata.name!),
-      onUpdate: (_old, namespace) => this.queue.add(namespace.metadata.name!),
-    });
+    super(context);
+    this.namespaces.addHandler({ onWrite: (namespace) => this.queue.add(namespace.metadata.name!) });
     this.accounts.addHandler({ onDelete: (account) => this.queue.add(account.metadata.namespace!) });
     context.work(this.queue, 1, (key) => this.sync(key));
   }

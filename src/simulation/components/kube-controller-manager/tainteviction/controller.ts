@@ -2,15 +2,9 @@ import type { Taint } from 'kubernetes-types/core/v1.d.ts';
 import { deepEqual } from '../../../apimachinery/equality.ts';
 import { objectKey, splitKey } from '../../../apimachinery/meta.ts';
 import { isNotFound } from '../../../apimachinery/status.ts';
-import {
-  type EventRecorder,
-  isFailure,
-  type ResourceClient,
-  resources,
-  type SharedInformer,
-} from '../../../client-go/index.ts';
+import { type EventRecorder, isFailure, type ResourceClient, resources } from '../../../client-go/index.ts';
 import type { Process } from '../../../engine/index.ts';
-import type { ControllerContext } from '../context.ts';
+import { type ControllerContext, Controller } from '../context.ts';
 import { textOf } from '../failures.ts';
 import { type NodeObject, noExecuteTaints } from '../node-conditions.ts';
 import { markDisrupted } from '../pod-disruption.ts';
@@ -28,20 +22,17 @@ const RETRY_US = 10_000;
  * Differs: nodes and pods are handled as soon as they are seen. The real controller uses queues to spread the work
  * across threads, so it evicts a node's pods in a random order.
  */
-export class TaintEvictionController {
-  private readonly nodes: SharedInformer<NodeObject>;
-  private readonly pods: SharedInformer<PodObject>;
+export class TaintEvictionController extends Controller {
   private readonly door: ResourceClient<PodObject>;
   private readonly recorder: EventRecorder;
   /** NoExecute taints by node. Nodes without any have no entry. */
   private readonly tainted = new Map<string, readonly Taint[]>();
   private readonly evictions: TimedQueue;
-  private readonly context: ControllerContext;
+  private readonly nodes = this.context.informer(resources.nodes);
+  private readonly pods = this.context.informer(resources.pods);
 
   constructor(context: ControllerContext) {
-    this.context = context;
-    this.nodes = context.informer(resources.nodes);
-    this.pods = context.informer(resources.pods);
+    super(context);
     indexPodsByNode(this.pods);
     this.door = context.client.resource(resources.pods);
     this.recorder = context.recorder('taint-eviction-controller');

@@ -1,7 +1,7 @@
-import { isFailure, resources, type SharedInformer, type Workqueue } from '../../../client-go/index.ts';
+import { isFailure, resources } from '../../../client-go/index.ts';
 import { isNotFound } from '../../../apimachinery/status.ts';
 import type { Process } from '../../../engine/index.ts';
-import type { ControllerContext, SyncResult } from '../context.ts';
+import { type ControllerContext, type SyncResult, Controller } from '../context.ts';
 import { textOf } from '../failures.ts';
 import type { NodeObject } from '../node-conditions.ts';
 
@@ -23,16 +23,13 @@ const BOUNDARIES = [
 export const ttlSecondsOf = (nodes: number): number => BOUNDARIES.find(({ max }) => nodes <= max)!.seconds;
 
 /** Annotates each node with its kubelet's cache TTL. Source: kubernetes v1.32 pkg/controller/ttl/ttl_controller.go. */
-export class TtlController {
-  private readonly nodes: SharedInformer<NodeObject>;
-  private readonly queue: Workqueue;
-  private readonly context: ControllerContext;
+export class TtlController extends Controller {
   private step = 0;
+  private readonly nodes = this.context.informer(resources.nodes);
+  private readonly queue = this.context.queue('ttlcontroller');
 
   constructor(context: ControllerContext) {
-    this.context = context;
-    this.nodes = context.informer(resources.nodes);
-    this.queue = context.queue('ttlcontroller');
+    super(context);
     this.nodes.addHandler({
       onAdd: (node) => this.resized(node, 1),
       onUpdate: (old, node) => {

@@ -1,27 +1,24 @@
 import { objectKey } from '../../../apimachinery/meta.ts';
 import { isNotFound } from '../../../apimachinery/status.ts';
 import { timeToUs } from '../../../apimachinery/time.ts';
-import { isFailure, type SharedInformer, type Workqueue } from '../../../client-go/index.ts';
+import { isFailure } from '../../../client-go/index.ts';
 import { jobs } from '../../../client-go/resources.ts';
 import type { Process } from '../../../engine/index.ts';
-import type { ControllerContext, SyncResult } from '../context.ts';
+import { type ControllerContext, type SyncResult, Controller } from '../context.ts';
 import { textOf } from '../failures.ts';
 import { isJobFinished, jobCondition, type JobObject } from '../job/objects.ts';
 
 /** Deletes finished jobs ttlSecondsAfterFinished after their end. Source: kubernetes v1.32 pkg/controller/ttlafterfinished. */
-export class TtlAfterFinishedController {
-  private readonly jobs: SharedInformer<JobObject>;
-  private readonly queue: Workqueue;
-  private readonly context: ControllerContext;
+export class TtlAfterFinishedController extends Controller {
+  private readonly jobs = this.context.informer(jobs);
+  private readonly queue = this.context.queue('ttl_jobs_to_delete');
 
   constructor(context: ControllerContext) {
-    this.context = context;
-    this.jobs = context.informer(jobs);
-    this.queue = context.queue('ttl_jobs_to_delete');
+    super(context);
     const seen = (job: JobObject): void => {
       if (this.expiresUs(job) !== undefined) this.queue.add(objectKey(job));
     };
-    this.jobs.addHandler({ onAdd: seen, onUpdate: (_old, job) => seen(job) });
+    this.jobs.addHandler({ onWrite: seen });
     context.work(this.queue, 5, (key) => this.sync(key));
   }
 

@@ -1,9 +1,9 @@
 import type { ManifestInspection } from '../../../../protocol/insides/kubelet.ts';
 import type { KubeObject } from '../../../apimachinery/meta.ts';
-import { isFailure, type ResourceClient, resources, type SharedInformer } from '../../../client-go/index.ts';
+import { isFailure, resources, type SharedInformer } from '../../../client-go/index.ts';
 import type { Process } from '../../../engine/index.ts';
-import { MANIFEST_DIRECTORY, type WatchedDirectory, watchedDirectory, writeLog } from '../../../linux/index.ts';
-import { type KubeletContext, podAbout, type PodObject } from '../context.ts';
+import { MANIFEST_DIRECTORY, watchedDirectory, writeLog } from '../../../linux/index.ts';
+import { type KubeletContext, podAbout, type PodObject, KubeletComponent } from '../context.ts';
 import type { PodWorker, PodWorkers } from '../pod-workers.ts';
 import { mirrored, mirrorOf, staticPod } from './static-pod.ts';
 
@@ -24,7 +24,7 @@ const RESYNC_US = 60_000_000;
  * pkg/kubelet/config/file.go; pkg/kubelet/kubelet.go, SyncPod; pkg/kubelet/pod/mirror_client.go. Differs: changes to
  * static pod manifests are noticed immediately. The directory isn't polled every 20 s.
  */
-export class StaticPods {
+export class StaticPods extends KubeletComponent {
   /** What the directory held when it was last read. Only the inspection uses this. */
   manifests: readonly ManifestInspection[] = [];
   private readonly pods = new Map<string, PodObject>();
@@ -33,13 +33,15 @@ export class StaticPods {
   /** The UIDs of pods whose mirror pod is being updated. */
   private readonly mirroring = new Set<string>();
   private armed = false;
-  private readonly context: KubeletContext;
   private readonly runner: StaticPodRunner;
   private readonly informer: SharedInformer<PodObject>;
   private readonly nodeUid: () => string | undefined;
   private readonly renewStatus: (uid: string) => void;
-  private readonly directory: WatchedDirectory;
-  private readonly client: ResourceClient<PodObject>;
+  private readonly client = this.context.client.resource(resources.pods);
+  private readonly directory = watchedDirectory(
+    this.context.self.machine,
+    this.context.options.staticPodPath ?? MANIFEST_DIRECTORY,
+  );
 
   constructor(
     context: KubeletContext,
@@ -48,13 +50,11 @@ export class StaticPods {
     nodeUid: () => string | undefined,
     renewStatus: (uid: string) => void,
   ) {
-    this.context = context;
+    super(context);
     this.runner = runner;
     this.informer = informer;
     this.nodeUid = nodeUid;
     this.renewStatus = renewStatus;
-    this.client = context.client.resource(resources.pods);
-    this.directory = watchedDirectory(context.self.machine, context.options.staticPodPath ?? MANIFEST_DIRECTORY);
   }
 
   /** Reads the directory now and whenever its contents change. */

@@ -1,6 +1,6 @@
 import { type Container, type Image, type ImageFsInfo, isCriError } from '../../../contracts/cri.ts';
 import type { Process } from '../../../engine/index.ts';
-import type { KubeletContext } from '../context.ts';
+import { type KubeletContext, KubeletComponent } from '../context.ts';
 import type { ImageUse } from './manager.ts';
 
 const MIN_AGE_US = 120_000_000;
@@ -12,13 +12,12 @@ const LOW_PERCENT = 80;
  * Removes unused images, least recently used first. Source: kubernetes v1.32 pkg/kubelet/images/image_gc_manager.go.
  * Differs: an image's age is counted from its pull, not from the next scan up to five minutes later.
  */
-export class ImageCollector {
+export class ImageCollector extends KubeletComponent {
   private hasFailed = false;
-  private readonly context: KubeletContext;
   private readonly uses: Map<string, ImageUse>;
 
   constructor(context: KubeletContext, uses: Map<string, ImageUse>) {
-    this.context = context;
+    super(context);
     this.uses = uses;
   }
 

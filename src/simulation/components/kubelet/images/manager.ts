@@ -4,7 +4,7 @@ import { type CriError, type Image, isCriError } from '../../../contracts/cri.ts
 import { Future, type Process } from '../../../engine/index.ts';
 import type { NewerPodSpec } from '../../../kinds/core/pod/newer-fields.ts';
 import { Backoff } from '../backoff.ts';
-import { type KubeletContext, podAbout, type PodObject } from '../context.ts';
+import { podAbout, type PodObject, KubeletComponent } from '../context.ts';
 import { errorText } from '../runtime/cri-client.ts';
 import { applyDefaultImageTag } from './reference.ts';
 import { roleOf } from '../runtime/role.ts';
@@ -31,8 +31,7 @@ export interface ImageUse {
  * Ensures that images are present. Pulls are serialized unless the configuration disables that. Source: kubernetes
  * v1.32 pkg/kubelet/images/image_manager.go, EnsureImageExists.
  */
-export class ImageManager {
-  private readonly backoff: Backoff;
+export class ImageManager extends KubeletComponent {
   private readonly lastErrors = new Map<string, string>();
   private readonly waiting: Future<true>[] = [];
   private busy = false;
@@ -40,12 +39,7 @@ export class ImageManager {
   readonly uses = new Map<string, ImageUse>();
   /** The number of pulls in progress or queued. */
   pulling = 0;
-  private readonly context: KubeletContext;
-
-  constructor(context: KubeletContext) {
-    this.context = context;
-    this.backoff = new Backoff(10_000_000, 300_000_000);
-  }
+  private readonly backoff = new Backoff(10_000_000, 300_000_000);
 
   /** Returns the image reference to pass to the runtime, or a failure. */
   *ensure(pod: PodObject, container: ContainerSpec, field: string): Process<string | ImageFailure> {

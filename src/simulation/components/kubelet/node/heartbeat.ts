@@ -2,9 +2,9 @@ import type { Lease } from 'kubernetes-types/coordination/v1.d.ts';
 import type { Typed } from '../../../apimachinery/meta.ts';
 import { isAlreadyExists, isNotFound } from '../../../apimachinery/status.ts';
 import { formatMicroTime } from '../../../apimachinery/time.ts';
-import { isFailure, type ResourceClient, resources } from '../../../client-go/index.ts';
+import { isFailure, resources } from '../../../client-go/index.ts';
 import type { Process } from '../../../engine/index.ts';
-import type { KubeletContext } from '../context.ts';
+import { KubeletComponent } from '../context.ts';
 
 const NAMESPACE = 'kube-node-lease';
 const MAX_UPDATE_RETRIES = 5;
@@ -16,16 +16,10 @@ const HEARTBEAT = { kind: 'heartbeat' } as const;
  * Renews the node's Lease, four times per lease duration. Source: kubernetes v1.32 staging component-helpers
  * apimachinery/lease/controller.go.
  */
-export class LeaseController {
+export class LeaseController extends KubeletComponent {
   private latest: Typed<Lease> | undefined;
   lastRenewedUs = -1;
-  private readonly context: KubeletContext;
-  private readonly client: ResourceClient<Typed<Lease>>;
-
-  constructor(context: KubeletContext) {
-    this.context = context;
-    this.client = context.heartbeatClient.resource(resources.leases);
-  }
+  private readonly client = this.context.heartbeatClient.resource(resources.leases);
 
   *run(): Process<void> {
     const periodUs = this.context.config.nodeLeaseDurationSeconds * 250_000;

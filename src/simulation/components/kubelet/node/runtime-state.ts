@@ -1,7 +1,7 @@
 import { isCriError, type RuntimeStatus, type RuntimeVersion } from '../../../contracts/cri.ts';
 import { goDuration } from '../../../apimachinery/go-format.ts';
 import { type Process, Signal } from '../../../engine/index.ts';
-import type { KubeletContext } from '../context.ts';
+import { type KubeletContext, KubeletComponent } from '../context.ts';
 import type { RuntimeState } from '../kubelet.ts';
 import type { PodCache } from '../runtime/pod-cache.ts';
 
@@ -20,18 +20,17 @@ const AT_FIRST =
  * Differs: the kubelet checks the runtime's status when it reconnects or the network configuration changes, not every 5
  * s.
  */
-export class RuntimeWatch implements RuntimeState {
+export class RuntimeWatch extends KubeletComponent implements RuntimeState {
   /** Notified when the result of `problem` may have changed. */
   readonly changed = new Signal();
   private shuttingDown = false;
   private version: RuntimeVersion | undefined;
   private status: RuntimeStatus | undefined;
   private sentCidr = '';
-  private readonly context: KubeletContext;
   private readonly cache: PodCache;
 
   constructor(context: KubeletContext, cache: PodCache) {
-    this.context = context;
+    super(context);
     this.cache = cache;
   }
 

@@ -1,5 +1,5 @@
 import { Future, type Process } from '../../../engine/index.ts';
-import type { KubeletContext } from '../context.ts';
+import { type KubeletContext, KubeletComponent } from '../context.ts';
 import type { PodWorker, PodWorkers } from '../pod-workers.ts';
 import { graceOf } from '../runtime/manager.ts';
 
@@ -22,16 +22,15 @@ interface Group {
  * Terminates pods when the machine shuts down: regular pods first, then critical ones. Source: kubernetes v1.32
  * pkg/kubelet/nodeshutdown/nodeshutdown_manager_linux.go.
  */
-export class ShutdownManager {
+export class ShutdownManager extends KubeletComponent {
   active = false;
   /** Called when the shutdown begins. */
   onBegin: (() => void) | undefined;
   private readonly ended = new Future<true>();
-  private readonly context: KubeletContext;
   private readonly workers: PodWorkers;
 
   constructor(context: KubeletContext, workers: PodWorkers) {
-    this.context = context;
+    super(context);
     this.workers = workers;
   }
 

@@ -3,9 +3,9 @@ import { deepEqual } from '../../../apimachinery/equality.ts';
 import type { Typed } from '../../../apimachinery/meta.ts';
 import { isAlreadyExists } from '../../../apimachinery/status.ts';
 import { formatTime } from '../../../apimachinery/time.ts';
-import { isFailure, type ResourceClient, resources, type SharedInformer } from '../../../client-go/index.ts';
+import { isFailure, resources, type SharedInformer } from '../../../client-go/index.ts';
 import { Future, type Process } from '../../../engine/index.ts';
-import type { KubeletContext } from '../context.ts';
+import { type KubeletContext, KubeletComponent } from '../context.ts';
 import {
   conditionDrafts,
   conditionsWithTimes,
@@ -28,7 +28,7 @@ const HEARTBEAT = { kind: 'heartbeat' } as const;
  * Registers the node and maintains its status. The status is computed every 10 s, and sent on change or every 5 min.
  * Source: kubernetes v1.32 pkg/kubelet/kubelet_node_status.go.
  */
-export class NodeStatusUpdater {
+export class NodeStatusUpdater extends KubeletComponent {
   readonly registered = new Future<true>();
   nodeUid: string | undefined;
   /** Returns the node's pressure conditions. */
@@ -44,16 +44,14 @@ export class NodeStatusUpdater {
   private wanted = false;
   private latest: Typed<Node> | undefined;
   private known: { version: string; status: NodeStatus } | undefined;
-  private readonly context: KubeletContext;
-  private readonly client: ResourceClient<Typed<Node>>;
   private readonly nodes: SharedInformer<Typed<Node>>;
   private readonly runtime: RuntimeWatch;
+  private readonly client = this.context.heartbeatClient.resource(resources.nodes);
 
   constructor(context: KubeletContext, nodes: SharedInformer<Typed<Node>>, runtime: RuntimeWatch) {
-    this.context = context;
+    super(context);
     this.nodes = nodes;
     this.runtime = runtime;
-    this.client = context.heartbeatClient.resource(resources.nodes);
   }
 
   *run(): Process<void> {

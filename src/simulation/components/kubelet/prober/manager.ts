@@ -1,6 +1,6 @@
 import type { Container as ContainerSpec, PodStatus, Probe } from 'kubernetes-types/core/v1.d.ts';
 import type { Container } from '../../../contracts/cri.ts';
-import { type KubeletContext, podAbout, type PodObject } from '../context.ts';
+import { type KubeletContext, podAbout, type PodObject, KubeletComponent } from '../context.ts';
 import type { ProbeInspection, ProbeResult, ProbeType } from '../../../../protocol/insides/kubelet.ts';
 import type { FailedProbes } from '../runtime/actions.ts';
 import { isSidecar } from '../runtime/restart.ts';
@@ -19,7 +19,7 @@ interface PodSource {
 }
 
 /** All probe workers of a node. A pod without probes costs nothing here. Source: kubernetes v1.32 pkg/kubelet/prober/prober_manager.go. */
-export class ProbeManager implements ProbeResults, FailedProbes, WorkerHost {
+export class ProbeManager extends KubeletComponent implements ProbeResults, FailedProbes, WorkerHost {
   private readonly workers = new Map<string, ProbeWorker[]>();
   private readonly results: Record<ProbeType, Results> = {
     startup: new Results(),
@@ -29,11 +29,10 @@ export class ProbeManager implements ProbeResults, FailedProbes, WorkerHost {
   readonly prober: Prober;
   /** Called whenever a probe's result changes. */
   onChange: ((change: ProbeChange) => void) | undefined;
-  readonly context: KubeletContext;
   private readonly source: PodSource;
 
   constructor(context: KubeletContext, source: PodSource) {
-    this.context = context;
+    super(context);
     this.source = source;
     this.prober = new Prober(context, () => source.runtimeName());
   }

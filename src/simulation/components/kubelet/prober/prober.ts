@@ -3,7 +3,7 @@ import { type ExecResult, isCriError } from '../../../contracts/cri.ts';
 import type { PacketAnswer, PacketRequest } from '../../../contracts/programs.ts';
 import { isNetworkFailure, type Process } from '../../../engine/index.ts';
 import { kernelOf, type LinuxProcess } from '../../../linux/index.ts';
-import { type KubeletContext, podAbout, type PodObject } from '../context.ts';
+import { type KubeletContext, podAbout, type PodObject, KubeletComponent } from '../context.ts';
 import { containerField } from '../runtime/fields.ts';
 import type { ProbeType } from '../../../../protocol/insides/kubelet.ts';
 import { processOf } from './process.ts';
@@ -22,12 +22,11 @@ const READINESS_ANNOTATION = 'hollow.h1/readiness';
 const title: Record<ProbeType, string> = { liveness: 'Liveness', readiness: 'Readiness', startup: 'Startup' };
 
 /** Runs probes against containers. Source: kubernetes v1.32 pkg/kubelet/prober/prober.go and pkg/probe. */
-export class Prober {
-  private readonly context: KubeletContext;
+export class Prober extends KubeletComponent {
   private readonly runtimeName: () => string;
 
   constructor(context: KubeletContext, runtimeName: () => string) {
-    this.context = context;
+    super(context);
     this.runtimeName = runtimeName;
   }
 

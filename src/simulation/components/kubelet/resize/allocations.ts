@@ -6,7 +6,7 @@ import { podQosClass } from '../../../kinds/core/pod/qos.ts';
 import { actualSpec, mayBeResized, RESIZE_IN_PROGRESS, RESIZE_PENDING } from '../../../kinds/core/pod/resize-status.ts';
 import { changeField, mapSame, withField } from '../../../kinds/fill.ts';
 import type { Admission, Rejection } from '../admission.ts';
-import { type KubeletContext, podAbout, type PodObject } from '../context.ts';
+import { type KubeletContext, podAbout, type PodObject, KubeletComponent } from '../context.ts';
 import type { PodWorker, PodWorkers } from '../pod-workers.ts';
 import type { RuntimePod } from '../runtime/pod-cache.ts';
 import type { ConditionDraft } from '../status/conditions.ts';
@@ -29,18 +29,17 @@ const qosOrder = ['Guaranteed', 'Burstable', 'BestEffort'];
  * pkg/kubelet/allocation/allocation_manager.go. Differs: a restarted kubelet reads its allocations from the pods'
  * statuses instead of a checkpoint file.
  */
-export class Allocations {
+export class Allocations extends KubeletComponent {
   /** In the order of the requests. */
   private readonly pending = new Map<string, Pending>();
   /** The resizes that are allocated but not applied yet, each with its last error or ''. */
   private readonly inProgress = new Map<string, string>();
   private isRetryDue = false;
-  private readonly context: KubeletContext;
   private readonly admission: Admission;
   private readonly workers: PodWorkers;
 
   constructor(context: KubeletContext, admission: Admission, workers: PodWorkers) {
-    this.context = context;
+    super(context);
     this.admission = admission;
     this.workers = workers;
   }

@@ -1,5 +1,5 @@
 import type { Container } from '../../../contracts/cri.ts';
-import type { KubeletContext, PodObject } from '../context.ts';
+import { type KubeletContext, type PodObject, KubeletComponent } from '../context.ts';
 
 const LOGS = 'var/log/pods';
 
@@ -8,12 +8,11 @@ const LOGS = 'var/log/pods';
  * reboot it's derived from log file names. A hollow node writes no logs. Source: kubernetes v1.32
  * pkg/kubelet/kuberuntime/kuberuntime_container.go, calcRestartCountByLogDir.
  */
-export class Attempts {
-  private readonly context: KubeletContext;
+export class Attempts extends KubeletComponent {
   private readonly logs: Map<string, Map<string, number>>;
 
   constructor(context: KubeletContext) {
-    this.context = context;
+    super(context);
     const { disk } = context.self.machine;
     let logs = disk.get(LOGS) as Map<string, Map<string, number>> | undefined;
     if (!logs) disk.set(LOGS, (logs = new Map<string, Map<string, number>>()));

@@ -4,7 +4,7 @@ import { expandReferences } from '../../../apimachinery/expansion.ts';
 import type { ContainerConfig, Mount, Sandbox } from '../../../contracts/cri.ts';
 import type { Process } from '../../../engine/index.ts';
 import type { ConfigData, ConfigKind, ConfigSource } from '../config-source.ts';
-import type { KubeletContext, PodObject } from '../context.ts';
+import { type KubeletContext, type PodObject, KubeletComponent } from '../context.ts';
 import { limitsOf } from '../resize/actuate.ts';
 import { containerField } from './fields.ts';
 import { fieldValue, type PodFacts, resourceValue } from './field-ref.ts';
@@ -31,15 +31,14 @@ type Variables = Map<string, string>;
  * Builds the runtime configuration from a container's spec. Source: kubernetes v1.32 pkg/kubelet/kubelet_pods.go,
  * makeEnvironmentVariables.
  */
-export class Environment {
-  private readonly context: KubeletContext;
+export class Environment extends KubeletComponent {
   private readonly configs: ConfigSource;
   private readonly services: ServiceVariables;
   private readonly volumes: VolumeManager;
 
   constructor(context: KubeletContext, configs: ConfigSource, services: ServiceVariables, volumes: VolumeManager) {
+    super(context);
     this.volumes = volumes;
-    this.context = context;
     this.configs = configs;
     this.services = services;
   }

@@ -1,6 +1,6 @@
 import type { Container } from '../../../contracts/cri.ts';
 import type { Process } from '../../../engine/index.ts';
-import { type KubeletContext, podAbout, type PodObject } from '../context.ts';
+import { type KubeletContext, podAbout, type PodObject, KubeletComponent } from '../context.ts';
 import type { PodCache, RuntimePod } from './pod-cache.ts';
 
 /**
@@ -8,12 +8,11 @@ import type { PodCache, RuntimePod } from './pod-cache.ts';
  * and purgeInitContainers.
  * Differs: a sandbox is removed with its last container, not up to a minute later.
  */
-export class PodGarbage {
-  private readonly context: KubeletContext;
+export class PodGarbage extends KubeletComponent {
   private readonly cache: PodCache;
 
   constructor(context: KubeletContext, cache: PodCache) {
-    this.context = context;
+    super(context);
     this.cache = cache;
   }
 

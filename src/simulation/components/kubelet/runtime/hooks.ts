@@ -3,20 +3,19 @@ import { type Container, type ExecResult, isCriError } from '../../../contracts/
 import type { PacketAnswer } from '../../../contracts/programs.ts';
 import { Future, isNetworkFailure, type Process } from '../../../engine/index.ts';
 import { kernelOf } from '../../../linux/index.ts';
-import { type KubeletContext, podAbout, type PodObject, podText } from '../context.ts';
+import { type KubeletContext, podAbout, type PodObject, podText, KubeletComponent } from '../context.ts';
 import { rpcText } from './cri-client.ts';
 import { containerField } from './fields.ts';
 
 const HTTP_TIMEOUT_US = 30_000_000;
 
 /** Runs lifecycle hooks. Source: kubernetes v1.32 pkg/kubelet/lifecycle/handlers.go. */
-export class HookRunner {
-  private readonly context: KubeletContext;
+export class HookRunner extends KubeletComponent {
   /** Returns a pod's IP address, which may not be in its status yet. */
   private readonly addressOf: (pod: PodObject) => string;
 
   constructor(context: KubeletContext, addressOf: (pod: PodObject) => string) {
-    this.context = context;
+    super(context);
     this.addressOf = addressOf;
   }
 

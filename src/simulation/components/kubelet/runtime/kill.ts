@@ -1,7 +1,7 @@
 import type { Container as ContainerSpec, LifecycleHandler } from 'kubernetes-types/core/v1.d.ts';
 import { type Container, isCriError } from '../../../contracts/cri.ts';
 import { Future, type Process } from '../../../engine/index.ts';
-import { type KubeletContext, podAbout, type PodObject } from '../context.ts';
+import { type KubeletContext, podAbout, type PodObject, KubeletComponent } from '../context.ts';
 import type { HookRunner } from './hooks.ts';
 import { containerField } from './fields.ts';
 import type { PodCache, RuntimePod } from './pod-cache.ts';
@@ -11,13 +11,12 @@ import { isSidecar } from './restart.ts';
 const MINIMUM_GRACE_SECONDS = 2;
 
 /** Stops containers and pods. Source: kubernetes v1.32 pkg/kubelet/kuberuntime/kuberuntime_container.go, killContainer. */
-export class Killer {
-  private readonly context: KubeletContext;
+export class Killer extends KubeletComponent {
   private readonly hooks: HookRunner;
   private readonly cache: PodCache;
 
   constructor(context: KubeletContext, hooks: HookRunner, cache: PodCache) {
-    this.context = context;
+    super(context);
     this.hooks = hooks;
     this.cache = cache;
   }

@@ -4,7 +4,7 @@ import { type Container, isCriError, type Sandbox } from '../../../contracts/cri
 import type { Process } from '../../../engine/index.ts';
 import { podCeiling } from '../../../kinds/core/pod/requests.ts';
 import { Backoff } from '../backoff.ts';
-import { type KubeletContext, podAbout, type PodObject, podText } from '../context.ts';
+import { type KubeletContext, podAbout, type PodObject, podText, KubeletComponent } from '../context.ts';
 import { ImageManager, volumeImages } from '../images/manager.ts';
 import type { StartError } from '../status/container-statuses.ts';
 import { computePodActions, type FailedProbes } from './actions.ts';
@@ -41,18 +41,17 @@ const FAILED: SyncOutcome = Object.freeze({ startErrors: NO_ERRORS, failed: true
  * Reconciles a pod's containers with its spec. Source: kubernetes v1.32 pkg/kubelet/kuberuntime/kuberuntime_manager.go,
  * SyncPod.
  */
-export class RuntimeManager {
-  readonly images: ImageManager;
+export class RuntimeManager extends KubeletComponent {
   readonly killer: Killer;
   readonly garbage: PodGarbage;
   readonly backoff: Backoff;
   private readonly hooks: HookRunner;
   private readonly environment: Environment;
   private readonly attempts: Attempts;
-  private readonly context: KubeletContext;
   private readonly cache: PodCache;
   private readonly probes: FailedProbes;
   private readonly volumes: VolumeManager;
+  readonly images = new ImageManager(this.context);
 
   constructor(
     context: KubeletContext,
@@ -62,10 +61,9 @@ export class RuntimeManager {
     configs: ConfigSource,
     services: ServiceVariables,
   ) {
-    this.context = context;
+    super(context);
     this.cache = cache;
     this.probes = probes;
-    this.images = new ImageManager(context);
     this.hooks = new HookRunner(context, (pod) => cache.newest(pod.metadata.uid!).sandbox?.ip || context.hostIp);
     this.killer = new Killer(context, this.hooks, cache);
     this.garbage = new PodGarbage(context, cache);

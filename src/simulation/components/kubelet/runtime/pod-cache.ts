@@ -1,6 +1,6 @@
 import { type Container, type ContainerEvent, isCriError, type Sandbox } from '../../../contracts/cri.ts';
 import { Future, type Process, type SpanId, type Stream } from '../../../engine/index.ts';
-import type { KubeletContext } from '../context.ts';
+import { KubeletComponent } from '../context.ts';
 
 /** A pod as the runtime has it. Containers are oldest first, several per name after restarts. */
 export interface RuntimePod {
@@ -32,20 +32,15 @@ interface Fresh {
  * are seen with the same delay. Source: kubernetes v1.32 pkg/kubelet/pleg/generic.go, Relist. Differs: the kubelet
  * receives container events instead of relisting every second, but acts on them at the same times.
  */
-export class PodCache {
+export class PodCache extends KubeletComponent {
   private readonly pods = new Map<string, RuntimePod>();
   private readonly fresh = new Map<string, Fresh>();
   private relistAtUs = -1;
-  private readonly context: KubeletContext;
   /** Called for each pod of which a container started or ended, with the span of the cause; `died` lists those that ended. */
   onChange: ((uid: string, died: readonly Container[], span: SpanId) => void) | undefined;
   private up = new Future<true>();
   /** When the runtime became unreachable, or undefined while it's connected. */
   lostUs: number | undefined;
-
-  constructor(context: KubeletContext) {
-    this.context = context;
-  }
 
   *waitConnected(): Process<void> {
     while (!this.up.ready) yield this.up;

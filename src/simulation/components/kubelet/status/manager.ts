@@ -3,10 +3,10 @@ import { getOrInsert } from '../../../../protocol/collections.ts';
 import { deepEqual, deepFreeze } from '../../../apimachinery/equality.ts';
 import { isNotFound } from '../../../apimachinery/status.ts';
 import { formatTime, timeToUs } from '../../../apimachinery/time.ts';
-import { isFailure, type ResourceClient, resources, type SharedInformer } from '../../../client-go/index.ts';
+import { isFailure, resources, type SharedInformer } from '../../../client-go/index.ts';
 import { type Process, Signal, type SpanId } from '../../../engine/index.ts';
 import { isStaticPod, mirrored } from '../config/static-pod.ts';
-import { type KubeletContext, podAbout, type PodObject } from '../context.ts';
+import { type KubeletContext, podAbout, type PodObject, KubeletComponent } from '../context.ts';
 import { type ConditionDraft, containersReady, initialized, kubeletConditions, podReady } from './conditions.ts';
 import { hasInitialized, lost, withLost } from './lost.ts';
 import type { StatusDraft } from './generate.ts';
@@ -35,23 +35,21 @@ const RESUME_US = 20_000_000;
  * pkg/kubelet/status/status_manager.go. Differs: status patches are computed against the informer's copy of the pod,
  * instead of fetching the pod first.
  */
-export class StatusManager {
+export class StatusManager extends KubeletComponent {
   private readonly entries = new Map<string, Entry>();
   private readonly queue: string[] = [];
   private readonly bell = new Signal();
-  private readonly client: ResourceClient<PodObject>;
   private retryArmed = false;
-  private readonly context: KubeletContext;
   private readonly pods: SharedInformer<PodObject>;
   /** Called with a pod that the API no longer has under this uid. */
   onGone: ((uid: string) => void) | undefined;
   /** Whether containers of a pod may still run. */
   mayRun: (uid: string) => boolean = () => false;
+  private readonly client = this.context.client.resource(resources.pods);
 
   constructor(context: KubeletContext, pods: SharedInformer<PodObject>) {
-    this.context = context;
+    super(context);
     this.pods = pods;
-    this.client = context.client.resource(resources.pods);
     pods.addHandler({ onUpdate: (_old, pod) => this.notice(pod) });
   }
 

@@ -2,7 +2,7 @@ import type { Container, ServiceAccountTokenProjection, Volume } from 'kubernete
 import type { KubeObject } from '../../../apimachinery/meta.ts';
 import { isFailure, resources } from '../../../client-go/index.ts';
 import type { Process } from '../../../engine/index.ts';
-import type { KubeletContext, PodObject } from '../context.ts';
+import { type KubeletContext, type PodObject, KubeletComponent } from '../context.ts';
 import type { VolumeFiles } from './machine-directories.ts';
 
 const ACCOUNTS = 'kubelet/accounts';
@@ -22,13 +22,12 @@ interface Account {
  * when a program that may read files starts, or when you look inside the container, not when the pod starts. This
  * avoids issuing tokens that are never read.
  */
-export class AccountVolumes {
+export class AccountVolumes extends KubeletComponent {
   /** Keyed by pod and stored on disk, so that containers and a restarted kubelet see the same files. */
   private readonly accounts: Map<string, Account>;
-  private readonly context: KubeletContext;
 
   constructor(context: KubeletContext) {
-    this.context = context;
+    super(context);
     const { disk } = context.self.machine;
     this.accounts = (disk.get(ACCOUNTS) as Map<string, Account> | undefined) ?? new Map<string, Account>();
     disk.set(ACCOUNTS, this.accounts);

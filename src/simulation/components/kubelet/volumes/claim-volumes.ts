@@ -6,7 +6,7 @@ import { isFailure, type SharedInformer } from '../../../client-go/index.ts';
 import { persistentVolumeClaims, persistentVolumes } from '../../../client-go/resources.ts';
 import { type CsiVolume, isCsiError } from '../../../contracts/csi.ts';
 import { isNetworkFailure, type Process } from '../../../engine/index.ts';
-import { type KubeletContext, podAbout, type PodObject } from '../context.ts';
+import { type KubeletContext, podAbout, type PodObject, KubeletComponent } from '../context.ts';
 import type { CsiPlugins } from './csi-plugins.ts';
 import { nfsModule } from './lazy.ts';
 import { machineDirectory, type VolumeFiles } from './machine-directories.ts';
@@ -41,16 +41,15 @@ export interface MountFailure {
  * Manages PVC volumes: waits until they're attached to this node, mounts them, and unmounts them. Source: kubernetes
  * v1.32 pkg/kubelet/volumemanager, pkg/volume/csi, pkg/volume/local.
  */
-export class ClaimVolumes {
+export class ClaimVolumes extends KubeletComponent {
   /** The pods that use each attachable volume, from the mount request until the unmount. */
   private readonly users = new Map<string, Set<string>>();
-  private readonly context: KubeletContext;
   private readonly nodes: SharedInformer<Typed<Node>>;
   private readonly plugins: CsiPlugins;
   private readonly mounted = new Map<string, Wanted[]>();
 
   constructor(context: KubeletContext, nodes: SharedInformer<Typed<Node>>, plugins: CsiPlugins) {
-    this.context = context;
+    super(context);
     this.nodes = nodes;
     this.plugins = plugins;
   }

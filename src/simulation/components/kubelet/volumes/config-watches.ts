@@ -3,7 +3,7 @@ import type { KubeObject } from '../../../apimachinery/meta.ts';
 import { type Resource, resources, SharedInformer } from '../../../client-go/index.ts';
 import type { Process, Task } from '../../../engine/index.ts';
 import type { ConfigKind } from '../config-source.ts';
-import type { KubeletContext, PodObject } from '../context.ts';
+import { type PodObject, KubeletComponent } from '../context.ts';
 import { isAccountVolume } from './account-volume.ts';
 
 /** The longest time between two syncs of a pod: `syncFrequency` plus 50% jitter. */
@@ -20,17 +20,12 @@ interface Watched {
  * kubernetes v1.32 pkg/kubelet/util/manager/watch_based_manager.go. Differs: a changed ConfigMap, Secret or label
  * reaches a mounted volume at a random time within 90 s. Volumes are synced only after a change.
  */
-export class ConfigWatches {
+export class ConfigWatches extends KubeletComponent {
   /** Called when a pod's next sync is due. */
   onDue: ((uid: string) => void) | undefined;
   private readonly watched = new Map<string, Watched>();
   private readonly followers = new Map<string, { readonly keys: Set<string>; readonly showsMetadata: boolean }>();
   private readonly stale = new Set<string>();
-  private readonly context: KubeletContext;
-
-  constructor(context: KubeletContext) {
-    this.context = context;
-  }
 
   /** Starts watching the objects that a pod mounts. */
   follow(pod: PodObject): void {

@@ -5,7 +5,7 @@ import { isFailure } from '../../../client-go/index.ts';
 import { csiDrivers, csiNodes } from '../../../client-go/resources.ts';
 import type { CsiError, CsiNodeCall, CsiNodeInfo, CsiVolume } from '../../../contracts/csi.ts';
 import { isNetworkFailure, type NetworkFailure, type Process } from '../../../engine/index.ts';
-import type { KubeletContext } from '../context.ts';
+import { KubeletComponent } from '../context.ts';
 
 const RETRY_US = 2_000_000;
 
@@ -13,13 +13,8 @@ const RETRY_US = 2_000_000;
  * The kubelet's client for this node's CSI drivers. Source: kubernetes v1.32 pkg/volume/csi, nodeinfomanager. Differs:
  * CSINode objects exist only if the topology enables `storage`.
  */
-export class CsiPlugins {
+export class CsiPlugins extends KubeletComponent {
   private registered: ReadonlySet<string> = new Set();
-  private readonly context: KubeletContext;
-
-  constructor(context: KubeletContext) {
-    this.context = context;
-  }
 
   /** Queries the node's drivers and records them in its CSINode. */
   *register(nodeUid: string): Process<void> {

@@ -14,7 +14,7 @@ import type { SharedInformer } from '../../../client-go/index.ts';
 import type { Process } from '../../../engine/index.ts';
 import type { NewerVolume } from '../../../kinds/core/pod/newer-fields.ts';
 import type { ConfigKind, ConfigSource } from '../config-source.ts';
-import { type KubeletContext, podAbout, type PodObject } from '../context.ts';
+import { type KubeletContext, podAbout, type PodObject, KubeletComponent } from '../context.ts';
 import { fieldValue, resourceValue } from '../runtime/field-ref.ts';
 import { AccountVolumes, isAccountVolume } from './account-volume.ts';
 import { Subdirectory } from '../../../linux/index.ts';
@@ -46,20 +46,18 @@ export const VOLUME_POLL_US = 300_000;
  * Manages the volumes of this node's pods and their contents. Source: kubernetes v1.32 pkg/kubelet/volumemanager,
  * pkg/volume.
  */
-export class VolumeManager {
+export class VolumeManager extends KubeletComponent {
   /** Keyed by pod and volume and stored on disk, so that containers and a restarted kubelet see the same files. */
   private readonly pods: Map<string, Map<string, VolumeFiles>>;
-  private readonly context: KubeletContext;
   private readonly configs: ConfigSource;
   private readonly accounts: AccountVolumes;
   private readonly claims: ClaimVolumes;
-  private readonly plugins: CsiPlugins;
   private readonly measured: VolumeUsage;
   readonly watches: ConfigWatches;
+  private readonly plugins = new CsiPlugins(this.context);
 
   constructor(context: KubeletContext, configs: ConfigSource, nodes: SharedInformer<Typed<Node>>) {
-    this.context = context;
-    this.plugins = new CsiPlugins(context);
+    super(context);
     this.claims = new ClaimVolumes(context, nodes, this.plugins);
     this.configs = configs;
     this.watches = new ConfigWatches(context);

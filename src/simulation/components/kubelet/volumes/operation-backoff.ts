@@ -1,5 +1,5 @@
 import type { Process } from '../../../engine/index.ts';
-import type { KubeletContext } from '../context.ts';
+import { KubeletComponent } from '../context.ts';
 
 const FIRST_US = 500_000;
 const LAST_US = 122_000_000;
@@ -10,13 +10,8 @@ const LOOK_US = 500_000;
  * The exponential backoff after a failed operation on a pod's volumes. Source: kubernetes v1.32
  * pkg/util/goroutinemap/exponentialbackoff.
  */
-export class OperationBackoff {
-  private readonly context: KubeletContext;
+export class OperationBackoff extends KubeletComponent {
   private pauseUs = FIRST_US;
-
-  constructor(context: KubeletContext) {
-    this.context = context;
-  }
 
   /** Waits until the backoff ends, `untilUs` passes, or `isWanted` returns false. */
   *wait(isWanted: () => boolean, untilUs = Infinity): Process<void> {

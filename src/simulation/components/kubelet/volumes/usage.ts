@@ -1,4 +1,4 @@
-import type { KubeletContext, PodObject } from '../context.ts';
+import { type PodObject, KubeletComponent } from '../context.ts';
 import { EmptyDirectory } from './empty-dir.ts';
 import type { VolumeFiles } from './machine-directories.ts';
 
@@ -21,13 +21,8 @@ const NOTHING: readonly VolumeUse[] = Object.freeze([]);
  * Measures each pod's volumes every one to two minutes. Source: kubernetes v1.32
  * pkg/kubelet/server/stats/volume_stat_calculator.go.
  */
-export class VolumeUsage {
+export class VolumeUsage extends KubeletComponent {
   private readonly measured = new Map<string, Measured>();
-  private readonly context: KubeletContext;
-
-  constructor(context: KubeletContext) {
-    this.context = context;
-  }
 
   of(pod: PodObject, files: ReadonlyMap<string, VolumeFiles> | undefined): readonly VolumeUse[] {
     if (!files) return NOTHING;

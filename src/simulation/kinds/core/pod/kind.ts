@@ -12,10 +12,10 @@ import { podPrinter } from './printer.ts';
 import { podQosClass } from './qos.ts';
 import { resize } from './resize.ts';
 import { validatePodStatus } from './validate-status.ts';
-import { validatePodUpdate } from './validate-update.ts';
 import { validatePod } from './validation.ts';
 import { ephemeralContainers } from './ephemeral-containers.ts';
 import { podNameWarnings, podWarnings } from './warnings.ts';
+import { deferred } from '../../lazy.ts';
 
 /** Source: kubernetes v1.32 pkg/registry/core/pod/strategy.go. */
 export const podKind = declareKind<Typed<Pod>>({
@@ -51,7 +51,7 @@ export const podKind = declareKind<Typed<Pod>>({
     validate: validatePod,
     warningsOnCreate: (pod) => [...podNameWarnings(pod.metadata.name ?? ''), ...podWarnings(pod)],
     prepareForUpdate: (pod, old, { release }) => withCountedChange(withField(pod, 'status', old.status), old, release),
-    validateUpdate: validatePodUpdate,
+    validateUpdate: deferred('validatePodUpdate'),
     prepareForStatusUpdate,
     validateStatusUpdate: validatePodStatus,
     checkGracefulDelete,

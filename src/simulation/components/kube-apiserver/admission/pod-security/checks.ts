@@ -1,8 +1,7 @@
 import type { PodSpec } from 'kubernetes-types/core/v1.d.ts';
-import { baselineChecks } from './baseline.ts';
 import type { LevelVersion } from './policy.ts';
-import { restrictedChecks } from './restricted.ts';
 import type { Violation } from './words.ts';
+import { apiFeaturesModule } from '../../lazy.ts';
 
 /** The pod or pod template to check. */
 export interface Subject {
@@ -25,6 +24,7 @@ export interface Check {
  */
 export function violationsOf({ level, minor }: LevelVersion, subject: Subject): Violation[] {
   if (level === 'privileged') return [];
+  const { baselineChecks, restrictedChecks } = apiFeaturesModule.get();
   const strict = level === 'restricted';
   const baseline = baselineChecks.filter(
     ({ overriddenSince }) => !(strict && overriddenSince !== undefined && minor >= overriddenSince),

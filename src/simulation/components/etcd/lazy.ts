@@ -1,0 +1,3 @@
+import { LazyModule } from '../../loading/lazy-module.ts';
+
+export const raftModule = new LazyModule('Raft', () => import('./cluster-member.ts'));

@@ -1,0 +1,10 @@
+// The entry of `controllersModule`.
+export { syncAttachments } from './attachdetach/sync.ts';
+export { syncCronJob } from './cronjob/sync.ts';
+export { syncDaemonSet } from './daemonset/sync.ts';
+export { syncBudget } from './disruption/sync.ts';
+export { syncJob, releasePods } from './job/sync.ts';
+export { syncNamespace } from './namespace/sync.ts';
+export { syncClaim, syncVolume } from './persistentvolume/sync.ts';
+export { syncAutoscaler } from './podautoscaler/sync.ts';
+export { syncStatefulSet } from './statefulset/sync.ts';
