@@ -25,7 +25,6 @@ export {
   NETWORK_DIRECTORY,
   peekDirectory,
   peekFile,
-  WatchedDirectory,
   watchedDirectory,
 } from './watched-directory.ts';
 export { defaultOwner, mayChange, permits, SETGID, STICKY } from './file-access.ts';
