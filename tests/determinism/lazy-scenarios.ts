@@ -8,6 +8,16 @@ import {
 } from '../../src/protocol/index.ts';
 import { nginxDeployment } from '../harness/manifests.ts';
 import { type Scenario, scenarios } from './scenarios.ts';
+import {
+  apply,
+  containers,
+  controllers,
+  extensions,
+  features,
+  firstUses,
+  kubectl,
+  validation,
+} from './lazy-first-uses.ts';
 
 /** A scenario, and the names of the lazy modules that it must load. It must not load any other. */
 export interface LazyScenario extends Scenario {
@@ -15,8 +25,6 @@ export interface LazyScenario extends Scenario {
 }
 
 const SECOND = 1_000_000;
-const kubectl = (line: string): SimulationCommand => ({ type: 'kubectl', line });
-const apply = (manifest: string): SimulationCommand => ({ type: 'apply', manifest });
 const type = (line: string): SimulationCommand => ({ type: 'terminal', terminal: 'page', input: `${line}\n` });
 
 /** Sends the commands two at a time, so that the second one has to wait for what the first one loads. */
@@ -67,99 +75,35 @@ spec:
           properties:
             color: { type: string, pattern: '^b', x-kubernetes-validations: [{ rule: 'self.size() > 2' }] }`;
 
-const object = (apiVersion: string, kind: string, rest: string): SimulationCommand =>
-  apply(`---\n{ apiVersion: ${apiVersion}, kind: ${kind}, metadata: { name: a }, ${rest} }`);
-const workload =
-  'selector: { matchLabels: { app: a } }, template: { metadata: { labels: { app: a } }, spec: { containers: [{ name: a, image: nginx }] } }';
-const storage = 'accessModes: [ReadWriteOnce]';
-const podRules = "[{ apiGroups: [''], apiVersions: [v1], operations: [CREATE], resources: [pods] }]";
-const runPod = kubectl('run b --image=nginx');
-
-const [validation, controllers, features] = ['more validation', 'more controllers', 'more API features'];
-const extensions = [features, 'CRD validation', 'CEL', 'regular expressions'];
-
-/** Each of these is the first in its run to need its modules, so none can rely on another kind's download. */
-const firstUses: readonly (readonly [name: string, loads: readonly string[], ...commands: SimulationCommand[]])[] = [
-  ['a Job', [validation, controllers], kubectl('create job a --image=nginx')],
-  ['a StatefulSet', [validation, controllers], object('apps/v1', 'StatefulSet', `spec: { ${workload} }`)],
-  ['a DaemonSet', [controllers], object('apps/v1', 'DaemonSet', `spec: { ${workload} }`)],
-  ['a PodDisruptionBudget', [controllers], kubectl('create pdb a --selector=app=a --min-available=1')],
-  [
-    'an HPA',
-    [validation, controllers],
-    object(
-      'autoscaling/v1',
-      'HorizontalPodAutoscaler',
-      'spec: { maxReplicas: 2, scaleTargetRef: { kind: Deployment, name: a } }',
-    ),
-  ],
-  [
-    'a PVC',
-    [validation, controllers],
-    object('v1', 'PersistentVolumeClaim', `spec: { ${storage}, resources: { requests: { storage: 1Gi } } }`),
-  ],
-  [
-    'a PersistentVolume',
-    [validation, controllers],
-    object('v1', 'PersistentVolume', `spec: { ${storage}, capacity: { storage: 1Gi }, hostPath: { path: /a } }`),
-  ],
-  ['an Ingress', [validation], kubectl('create ingress a --rule=a/=a:80')],
-  ['a deleted namespace', [controllers], kubectl('create namespace a'), runPod, kubectl('delete namespace a')],
-  [
-    'a LimitRange',
-    [validation, features],
-    object('v1', 'LimitRange', 'spec: { limits: [{ type: Container, max: { cpu: 1 } }] }'),
-    kubectl('get pods'),
-    runPod,
-  ],
-  ['a ResourceQuota', [validation, features], kubectl('create quota a --hard=pods=1'), kubectl('get pods'), runPod],
-  [
-    'Pod Security',
-    [features],
-    kubectl('label namespace default pod-security.kubernetes.io/enforce=restricted'),
-    kubectl('get pods'),
-    runPod,
-  ],
-  [
-    'a webhook',
-    extensions,
-    object(
-      'admissionregistration.k8s.io/v1',
-      'ValidatingWebhookConfiguration',
-      `webhooks: [{ name: a.example.com, sideEffects: None, admissionReviewVersions: [v1], clientConfig: { service: { namespace: a, name: a } }, rules: ${podRules} }]`,
-    ),
-    kubectl('get pods'),
-    runPod,
-  ],
-  [
-    'server-side apply',
-    [features],
-    kubectl(`create configmap a`),
-    kubectl('get pods'),
+/** An import doesn't load kubectl, which would bring the kubelet's features with it. */
+const importPod = (container: object, volumes: readonly object[] = []): SimulationCommand => ({
+  type: 'import',
+  manifest: JSON.stringify([
     {
-      type: 'kubectl',
-      line: 'apply --server-side -f -',
-      stdin: 'apiVersion: v1\nkind: ConfigMap\nmetadata: { name: a }',
+      apiVersion: 'v1',
+      kind: 'Pod',
+      metadata: { name: 'a', namespace: 'default' },
+      spec: { volumes, containers: [{ name: 'a', image: 'nginx', ...container }] },
     },
-  ],
-  ['a changed pod', [validation], runPod, kubectl('get pods'), kubectl('label pod b a=a')],
-  ['an access review', [features, 'more kubectl commands'], kubectl('auth can-i get pods')],
-];
+  ]),
+});
+const httpGet = { path: '/', port: 80 };
+const claimTemplate = { spec: { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } } };
 
-const containers = ['container tools', 'container images'];
 const everyProgram = [...containers, 'shell', 'Python', 'JavaScript', 'regular expressions', 'nginx notes'];
 const named = (name: string): Scenario => scenarios.find((one) => one.name === name)!;
 
 export const lazyScenarios: readonly LazyScenario[] = [
   {
-    name: 'a node of the opening cluster is powered off',
+    name: 'a node of the opening cluster is powered off and on',
     seed: shop.seed,
     topology: shop.topology,
     commands: [
       ...shop.commands.map(({ atUs, command }) => [atUs, command] as const),
       [50 * SECOND, { type: 'fault', fault: 'power-off', target: 'node-2' }],
+      [430 * SECOND, { type: 'fault', fault: 'power-on', target: 'node-2' }],
     ],
-    untilUs: 430 * SECOND,
+    untilUs: 520 * SECOND,
     loads: ['newer fields', 'stand-ins'],
   },
   {
@@ -170,6 +114,7 @@ export const lazyScenarios: readonly LazyScenario[] = [
       'field order',
       'kubeadm',
       'component configuration',
+      validation,
       controllers,
       features,
       'kubectl',
@@ -232,7 +177,7 @@ export const lazyScenarios: readonly LazyScenario[] = [
   ),
   scenario(
     'jq, and an NFS volume without a server',
-    ['terminal', 'shell', 'kubectl', 'jq', 'NFS'],
+    ['terminal', 'shell', 'kubectl', 'jq'],
     [
       apply(
         `apiVersion: v1
@@ -295,6 +240,7 @@ spec:
       'terminal',
       'kubeadm',
       'kubectl',
+      validation,
       controllers,
       features,
       'more kubectl commands',
@@ -323,6 +269,46 @@ spec:
       kubectl('drain node-1 --ignore-daemonsets'),
     ],
   ),
+  scenario(
+    'a postStart hook',
+    ['import', 'more kubelet features'],
+    [importPod({ lifecycle: { postStart: { httpGet } } })],
+  ),
+  scenario(
+    'a preStop hook',
+    ['import', 'more kubelet features'],
+    [
+      importPod({
+        lifecycle: { preStop: { httpGet } },
+        livenessProbe: { tcpSocket: { port: 1 }, failureThreshold: 1 },
+      }),
+    ],
+  ),
+  scenario(
+    'a provisioned volume',
+    ['import', 'more kubelet features', validation, controllers, 'cloud controllers'],
+    [
+      importPod({ volumeMounts: [{ name: 'a', mountPath: '/a' }] }, [
+        { name: 'a', ephemeral: { volumeClaimTemplate: claimTemplate } },
+      ]),
+    ],
+    { ...defaultTopology, storage: true },
+  ),
+  scenario(
+    'a resized pod',
+    ['newer fields', 'kubectl', validation],
+    [
+      kubectl(
+        `run b --image=nginx --overrides='{"spec":{"containers":[{"name":"b","image":"nginx","resources":{"requests":{"cpu":"10m"}}}]}}'`,
+      ),
+      kubectl('get pods'),
+      kubectl(
+        `patch pod b --subresource=resize -p '{"spec":{"containers":[{"name":"b","resources":{"requests":{"cpu":"20m"}}}]}}'`,
+      ),
+    ],
+    { ...defaultTopology, kubernetesVersion: '1.37' },
+  ),
+  scenario('a large cluster', ['large clusters'], [], { ...workers({ count: 61 }), hollow: true }),
   scenario('Helm', ['terminal', 'shell', 'Helm', features], [type('helm create web; helm install web web')]),
   scenario('hollow nodes', ['kubectl', ...everyProgram], [apply(nginxDeployment())], {
     ...workers({ count: 3 }),

@@ -1,5 +1,5 @@
 // Synchronous code can't wait for a download, so these modules are loaded before it is called.
-import { etcdMachines, type Question, type SimulationCommand, type Topology } from '../../protocol/index.ts';
+import { etcdMachines, isFleet, type Question, type SimulationCommand, type Topology } from '../../protocol/index.ts';
 import { aggregatorModule } from '../components/kube-apiserver/aggregator/lazy.ts';
 import { proxyModesModule } from '../components/kube-proxy/lazy.ts';
 import { laterDescriptionsModule, laterFieldsModule, laterSchemasModule } from '../kinds/schema/lazy.ts';
@@ -22,6 +22,7 @@ import { apiFeaturesModule } from '../components/kube-apiserver/lazy.ts';
 import { controllersModule } from '../components/kube-controller-manager/lazy.ts';
 import { raftModule } from '../components/etcd/lazy.ts';
 import { rareValidationModule } from '../kinds/lazy.ts';
+import { largeClusterModule } from './observe/lazy.ts';
 
 export type { LazyModule };
 
@@ -49,6 +50,7 @@ export const modulesForTopology = (topology: Topology): readonly LazyModule[] =>
     : []),
   ...modulesToRestore(topology),
   ...(etcdMachines(topology.controlPlane ?? {}).length > 0 ? [raftModule] : []),
+  ...(isFleet(topology) ? [largeClusterModule] : []),
   ...(topology.minikube ? [terminalsModule] : []),
 ];
 

@@ -1,4 +1,5 @@
 import type { ApiCommand, CommandResult, SimulationCommand } from '../../protocol/commands/commands.ts';
+import { isFleet } from '../../protocol/records/fleet.ts';
 import { type Divergence, firstChangedExit } from '../../protocol/sessions/differences.ts';
 import { CURRENT_REVISION } from '../../protocol/sessions/revision.ts';
 import type { Arrival, LoggedCommand, Naming, SessionFile } from '../../protocol/sessions/session-file.ts';
@@ -14,6 +15,7 @@ import type { CopiedObjects } from './copies/copied-objects.ts';
 import { copiesModule } from './copies/lazy.ts';
 import { Observer } from './observe/observer.ts';
 import { modulesForCommand, modulesForTopology } from './required-modules.ts';
+import { largeClusterModule } from './observe/lazy.ts';
 
 /** The most virtual time that a replay covers before it yields to its host. */
 const SLICE_US = 1_000_000;
@@ -59,7 +61,8 @@ export class RunningSession {
   onExit: ((index: number, exitCode: number) => void) | undefined;
   private readonly checkpoints: Checkpoints;
   private readonly arrivesAt: Arrival | undefined;
-  private readonly ownObserver: Observer | undefined;
+  private readonly observing: Observing;
+  private ownObserver: Observer | undefined;
   private copiedObjects: CopiedObjects | undefined;
   /** The index of the command that is closing a terminal right now. */
   private closing: number | undefined;
@@ -81,7 +84,13 @@ export class RunningSession {
     this.cluster = Cluster.create({ seed, naming, revision, topology, ...options });
     this.checkpoints = new Checkpoints(this.cluster);
     this.arrivesAt = arrivesAt;
-    this.ownObserver = observe ? new Observer(this.cluster, observe === true) : undefined;
+    this.observing = observe;
+    if (largeClusterModule.ready || !isFleet(topology)) this.attachObserver();
+  }
+
+  /** A large cluster's observer needs `largeClusterModule`. If that's missing, `replay` attaches the observer. */
+  private attachObserver(): void {
+    if (this.observing) this.ownObserver ??= new Observer(this.cluster, this.observing === true);
   }
 
   /** Throws if the run was created with `observe: false`. */
@@ -188,6 +197,7 @@ export class RunningSession {
     const { arrivesAt, cluster } = this;
     const firstIndex = this.log.length;
     while (!cluster.engine.require(modulesForTopology(cluster.topology))) yield 0;
+    this.attachObserver();
     yield* this.followCopies(commands);
     let rest = commands.filter((entry) => entry.atUs <= toUs);
     if (arrivesAt !== undefined && cluster.nowUs < arrivesAt.atUs && arrivesAt.atUs <= toUs) {

@@ -108,3 +108,9 @@ export class Support {
     }
   }
 }
+
+/** Names are `Type.field`, with the types of the API reference, or `Type.field=value` for a single value. */
+export const fields = (types: Readonly<Record<string, string>>): string =>
+  Object.entries(types)
+    .flatMap(([type, names]) => splitNames(names).map((name) => `${type}.${name}`))
+    .join(' ');

@@ -65,8 +65,8 @@ export interface Strategy<T extends KubeObject = KubeObject> {
   readonly allowCreateOnUpdate?: boolean;
   /** Update without resourceVersion is allowed. Default true. */
   readonly allowUnconditionalUpdate?: boolean;
-  /** Strategies for other subresources, by name. */
-  readonly parts?: Readonly<Record<string, PartStrategy<T>>>;
+  /** Strategies for other subresources, by name. They need `rareValidationModule`. */
+  readonly parts?: Readonly<Record<string, () => PartStrategy<T>>>;
 }
 
 /** The strategy of a subresource that changes fields which an ordinary update can't. */

@@ -1,7 +1,7 @@
 import { LazyModule } from '../loading/lazy-module.ts';
 import type * as validators from './rare-validation.ts';
 
-type Validators = typeof validators;
+type Validators = Omit<typeof validators, 'ephemeralContainers' | 'resize'>;
 
 /** The validation of the kinds that the opening cluster doesn't write, and of changes to a pod's spec. */
 export const rareValidationModule = new LazyModule('more validation', () => import('./rare-validation.ts'));

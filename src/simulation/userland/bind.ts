@@ -71,3 +71,9 @@ export const bindFailure = (io: ProgramIo, { ports, bindings = [] }: Listener): 
 /** The error of Go's `net.Listen`. */
 export const goBindError = (failure: BindFailure): string =>
   `listen tcp ${joinAddress(failure).replace(/^0\.0\.0\.0/, '')}: bind: ${failure.reason.toLowerCase()}`;
+
+const LOCAL = /^(127(\.\d+){3}|localhost|-?::1|\[::1\])$/;
+
+/** Whether a server that binds to these addresses is reachable only through loopback. */
+export const isLocalOnly = (addresses: string | undefined): boolean =>
+  addresses !== undefined && addresses !== '' && addresses.split(/[\s,]+/).every((one) => LOCAL.test(one));

@@ -3,7 +3,7 @@ import { quote } from '../go-format.ts';
 import { failure, type Status } from '../status.ts';
 import type { Manager } from './managers.ts';
 import { pathText } from './path-element.ts';
-import type { Conflict } from './updater.ts';
+import type { Conflict } from './apply.ts';
 
 /** `"kubectl" using apps/v1`. Source: managedfields/internal/conflict.go, printManager. */
 function ownerText({ manager, operation, apiVersion, subresource }: Manager): string {

@@ -8,7 +8,8 @@ import { decodeFieldsV1, encodeFieldsV1 } from './fields-v1.ts';
 import { encodeManaged, identityOf, type Managed, type Manager, nobody } from './managers.ts';
 import type { ListType, MapType, MergeType, ScalarType } from './merge-type.ts';
 import { mergeValues } from './merge.ts';
-import { type Applied, apply, isConflicts, type Rules, update } from './updater.ts';
+import { type Applied, apply, isConflicts } from './apply.ts';
+import { type Rules, update } from './updater.ts';
 import { schemaErrors } from './validate.ts';
 
 const scalar = (kind: ScalarType['scalar']): ScalarType => ({ kind: 'scalar', scalar: kind });

@@ -1,11 +1,7 @@
 import { compareValues, type Comparison, isSame, without } from './compare.ts';
 import { FieldSet } from './field-set.ts';
-import { fieldSetOf } from './field-set-of.ts';
-import { identityOf, inNameOrder, type Managed, type ManagedEntry, type Manager } from './managers.ts';
-import { mergeValues } from './merge.ts';
+import { identityOf, type Managed, type ManagedEntry, type Manager } from './managers.ts';
 import type { MergeType } from './merge-type.ts';
-import type { PathElement } from './path-element.ts';
-import { removeItems } from './remove-items.ts';
 
 /** A kind's schema, and the fields that the current request can't change. */
 export interface Rules {
@@ -17,14 +13,8 @@ export interface Rules {
   readonly ignored: FieldSet;
 }
 
-/** A field that another manager owns and that the applied configuration would change. */
-export interface Conflict {
-  readonly owner: ManagedEntry;
-  readonly path: readonly PathElement[];
-}
-
 /** Fields that only the server writes have no owner. Source: managedfields/internal/stripmeta.go. */
-const STRIPPED = FieldSet.fields(
+export const STRIPPED = FieldSet.fields(
   ['apiVersion'],
   ['kind'],
   ['metadata'],
@@ -62,61 +52,12 @@ export function update(
   return new Map(rest).set(id, { ...who, set: taken.union(rest.get(id)?.set ?? FieldSet.empty), time });
 }
 
-/** `object` is the live object itself if the configuration changes nothing. */
-export interface Applied {
-  readonly object: unknown;
-  readonly managed: Managed;
-}
-
-/**
- * Merges a configuration into an object and makes the applier the owner of its fields. Removes fields that the applier
- * no longer specifies and no other manager owns. Returns conflicts if it would change another manager's fields, unless
- * `force` is set. Source: structured-merge-diff merge/update.go, Apply.
- */
-export function apply(
-  rules: Rules,
-  live: unknown,
-  config: unknown,
-  managed: Managed,
-  who: Manager,
-  time: string,
-  force: boolean,
-): Applied | readonly Conflict[] {
-  const id = identityOf(who);
-  const last = managed.get(id);
-  const set = fieldSetOf(rules.type, config).minusBelow(rules.ignored).minus(STRIPPED);
-  const mine: ManagedEntry = { ...who, set, time: last?.time };
-  const owners = new Map(managed).set(id, mine);
-  const object = prune(rules.type, mergeValues(rules.type, live, config), owners, last?.set);
-  const whole = compareValues(rules.type, live, object);
-  const comparison = without(whole, rules.ignored);
-  const conflicts = force ? [] : conflictsOf(owners, comparison, id);
-  if (conflicts.length > 0) return conflicts;
-  const rest = new Map(dispossess(owners, comparison, id));
-  const noop = isSame(whole);
-  // An apply that changes nothing gets no timestamp.
-  if (rest.has(id) && !noop) rest.set(id, { ...mine, time });
-  if (set.isEmpty) rest.delete(id);
-  return { object: noop ? live : object, managed: rest };
-}
-
-export const isConflicts = (outcome: Applied | readonly Conflict[]): outcome is readonly Conflict[] =>
-  Array.isArray(outcome);
-
-function conflictsOf(managed: Managed, { modified, added }: Comparison, applier: string): Conflict[] {
-  const changed = modified.union(added);
-  return inNameOrder(managed).flatMap(([id, owner]) =>
-    id === applier
-      ? []
-      : owner.set
-          .intersect(changed)
-          .paths()
-          .map((path) => ({ owner, path })),
-  );
-}
-
 /** Takes the changed, added and removed fields away from every manager except `keeper`. */
-function dispossess(managed: Managed, { modified, added, removed }: Comparison, keeper: string | undefined): Managed {
+export function dispossess(
+  managed: Managed,
+  { modified, added, removed }: Comparison,
+  keeper: string | undefined,
+): Managed {
   const lost = modified.union(added).union(removed);
   const left = new Map<string, ManagedEntry>();
   for (const [id, entry] of managed) {
@@ -124,19 +65,4 @@ function dispossess(managed: Managed, { modified, added, removed }: Comparison, 
     if (!set.isEmpty) left.set(id, set === entry.set ? entry : { ...entry, set });
   }
   return left;
-}
-
-/**
- * Removes the fields that the applier used to own and that now have no owner. Source: structured-merge-diff
- * merge/update.go, prune, addBackOwnedItems, addBackDanglingItems.
- */
-function prune(type: MergeType, merged: unknown, owners: Managed, last: FieldSet | undefined): unknown {
-  if (last === undefined || last.isEmpty) return merged;
-  const before = last.withNamedFields(type);
-  const mergedSet = fieldSetOf(type, merged).withNamedFields(type);
-  const setOfPruned = fieldSetOf(type, removeItems(type, merged, before)).withNamedFields(type);
-  const owned = [...owners.values()].reduce((all, { set }) => all.union(set), FieldSet.empty).withNamedFields(type);
-  const withOwned = removeItems(type, merged, mergedSet.minus(setOfPruned.union(owned)));
-  const kept = fieldSetOf(type, withOwned).withNamedFields(type);
-  return removeItems(type, merged, mergedSet.minus(kept).intersect(before)) ?? {};
 }

@@ -12,7 +12,6 @@ import { sealOnce } from '../../components/kube-apiserver/program.ts';
 import { CidrSet } from '../../components/kube-controller-manager/node-ipam/cidr-set.ts';
 import { Actor, type Engine, Machine, type Program } from '../../engine/index.ts';
 import { routePackets } from '../../linux/index.ts';
-import { cloudProgram } from '../../outside/cloud/program.ts';
 import { Provider } from '../../outside/cloud/provider.ts';
 import { connectInternet } from '../../outside/internet/internet.ts';
 import { LoadBalancer } from '../../outside/load-balancer/load-balancer.ts';
@@ -35,6 +34,7 @@ import {
   etcdOptions,
 } from './control-plane.ts';
 import { clusterCidrOf, type Connect, nodePrograms, type NodeDependencies, usesRoutes } from './node-programs.ts';
+import { cloudModule } from './lazy.ts';
 import { stackedEtcd } from './stacked-etcd.ts';
 import { regionLabel, zoneLabel, zonesOf } from './zone-labels.ts';
 
@@ -261,7 +261,8 @@ function addOutside(
   provider: Provider | undefined,
 ) {
   const storage = (): Program =>
-    storageProgram({ server: connect(() => find('storage')!), isMinikube: topology.minikube });
+    storageProgram({ server: connect(() => find('storage')!), isMinikube: topology.minikube, sidecars: cloudModule });
+  const cloud: Program = (self) => cloudModule.run(({ cloudProgram }) => cloudProgram(provider!)(self));
   const [registry, ...others] = add('outside', 'outside', 'outside', [
     [
       'registry',
@@ -272,7 +273,7 @@ function addOutside(
     ],
     ...(topology.storage ? [['storage', storage()] as const] : []),
     ...(balancer ? [['load-balancer', loadBalancerProgram(balancer)] as const] : []),
-    ...(provider ? [['cloud', cloudProgram(provider)] as const] : []),
+    ...(provider ? [['cloud', cloud] as const] : []),
   ]);
   connectInternet(registry.engine, registry.machine);
   const find = (name: string): Actor | undefined => others.find(({ component }) => component === name);

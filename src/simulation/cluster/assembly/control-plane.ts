@@ -136,7 +136,7 @@ export function controlPlanePrograms(
         kubeApiserverProgram({
           ...apiserver,
           ...tolerationSettings(topology, kubeadmComponents, self),
-          controllerModules: [controllersModule],
+          controllerModules: { workloads: [controllersModule], volumes: topology.storage ? [cloudModule] : [] },
           checkCertificates: kubeadmComponents?.certificateChecks.get(self),
         })(self),
     ],

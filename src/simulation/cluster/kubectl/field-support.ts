@@ -1,10 +1,4 @@
-import { splitNames, Support } from '../../contracts/support.ts';
-
-/** Names are `Type.field`, with the types of the API reference, or `Type.field=value` for a single value. */
-const fields = (types: Readonly<Record<string, string>>): string =>
-  Object.entries(types)
-    .flatMap(([type, names]) => splitNames(names).map((name) => `${type}.${name}`))
-    .join(' ');
+import { fields, Support } from '../../contracts/support.ts';
 
 const CONTAINER = `args command env envFrom image imagePullPolicy lifecycle livenessProbe name ports readinessProbe
   resizePolicy resources restartPolicy restartPolicyRules securityContext startupProbe stdin stdinOnce

@@ -34,7 +34,8 @@ import { FaultReader } from './fault-reader.ts';
 import { Highlights } from './highlights.ts';
 import { actorRecordOf } from './actor-record.ts';
 import { Keys } from './keys.ts';
-import { LargeClusterObserver } from './large-cluster.ts';
+import type { LargeClusterObserver } from './large-cluster.ts';
+import { largeClusterModule } from './lazy.ts';
 import { MessageBuffer } from './message-buffer.ts';
 import { isBuiltIn, recordOf } from './object-record.ts';
 import type { ObservedCluster } from './observed-cluster.ts';
@@ -124,7 +125,7 @@ export class Observer {
     );
     this.trips = new TripTracker(cluster, this.actions);
     if (isFleet(cluster.topology))
-      this.largeCluster = new LargeClusterObserver(cluster, this.keys, (key, object) =>
+      this.largeCluster = new (largeClusterModule.get().LargeClusterObserver)(cluster, this.keys, (key, object) =>
         this.change(cluster.nowUs, 'objects', key, object && this.recordOf(key, object), this.writing),
       );
     cluster.engine.trace.onSpan = (span) => {

@@ -68,3 +68,12 @@ export class CloudControllerContext {
     this.self.touch();
   }
 }
+
+/** Stores the context first, so that a controller's field initializers can use it. */
+export abstract class CloudController {
+  protected readonly context: CloudControllerContext;
+
+  constructor(context: CloudControllerContext) {
+    this.context = context;
+  }
+}

@@ -2,9 +2,8 @@ import type { HorizontalPodAutoscaler as V1 } from 'kubernetes-types/autoscaling
 import type { HorizontalPodAutoscaler as V2, MetricSpec } from 'kubernetes-types/autoscaling/v2.d.ts';
 import type { KubeObject } from '../../apimachinery/meta.ts';
 import type { Conversion } from './event-conversion.ts';
+import { defined } from './event-conversion.ts';
 
-const defined = (fields: object): object =>
-  Object.fromEntries(Object.entries(fields).filter(([, value]) => value !== undefined));
 const cpuMetric = (averageUtilization: number): MetricSpec => ({
   type: 'Resource',
   resource: { name: 'cpu', target: { type: 'Utilization', averageUtilization } },

@@ -8,7 +8,7 @@ export interface Conversion {
   fromStored(object: KubeObject): KubeObject;
 }
 
-const defined = (fields: object): object =>
+export const defined = (fields: object): object =>
   Object.fromEntries(Object.entries(fields).filter(([, value]) => value !== undefined));
 
 /** events.k8s.io/v1 Events are kept as core/v1 Events. Source: kubernetes v1.32 pkg/apis/events/v1/conversion.go. */

@@ -41,7 +41,7 @@ export interface KubeApiserverOptions {
   /** Without it, the cluster's own certificates never expire. */
   readonly checkCertificates?: CertificateCheck;
   /** The modules that other components need once a Job, a StatefulSet or the like is stored. They download early. */
-  readonly controllerModules?: readonly LazyModule[];
+  readonly controllerModules?: Readonly<Record<'workloads' | 'volumes', readonly LazyModule[]>>;
   readonly inFlight?: InFlightLimits;
   /** The kinds to serve. Default: all of `kinds/registry.ts`. */
   readonly kinds?: readonly Kind[];

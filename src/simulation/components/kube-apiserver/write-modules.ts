@@ -4,8 +4,9 @@ import { rareValidationModule } from '../../kinds/lazy.ts';
 import { validationModules } from '../../kinds/validation-modules.ts';
 import type { LazyModule } from '../../loading/lazy-module.ts';
 import { apiFeaturesModule } from './lazy.ts';
+import type { KubeApiserverOptions } from './options.ts';
 
-const needsController = /^(horizontalpodautoscalers|jobs|persistentvolume(claim)?s|statefulsets)$/;
+const needsController = /^(certificatesigningrequests|daemonsets|horizontalpodautoscalers|jobs|statefulsets)$/;
 
 /**
  * Returns the modules that a write needs, because validation and admission are synchronous. A CRD, a policy, a quota or
@@ -13,14 +14,16 @@ const needsController = /^(horizontalpodautoscalers|jobs|persistentvolume(claim)
  */
 export function modulesToWrite(
   { verb, group, resource, subresource, body }: ApiRequest,
-  controllers: readonly LazyModule[] = [],
+  { workloads, volumes }: KubeApiserverOptions['controllerModules'] = { workloads: [], volumes: [] },
 ): readonly LazyModule[] {
-  if (resource === 'pods') return !subresource && (verb === 'update' || verb === 'patch') ? [rareValidationModule] : [];
+  if (resource === 'pods')
+    return subresource !== 'status' && (verb === 'update' || verb === 'patch') ? [rareValidationModule] : [];
   if (group === 'apiextensions.k8s.io' || group === 'admissionregistration.k8s.io')
     return [apiFeaturesModule, ...validationModules];
   if (resource === 'namespaces') return JSON.stringify(body)?.includes('pod-security.') ? [apiFeaturesModule] : [];
   if (resource === 'limitranges' || resource === 'resourcequotas') return [apiFeaturesModule, rareValidationModule];
-  if (resource === 'cronjobs') return [rareValidationModule, cronModule, ...controllers];
-  if (needsController.test(resource)) return [rareValidationModule, ...controllers];
+  if (resource === 'cronjobs') return [rareValidationModule, cronModule, ...workloads];
+  if (resource.startsWith('persistentvolume')) return [rareValidationModule, ...workloads, ...volumes];
+  if (needsController.test(resource)) return [rareValidationModule, ...workloads];
   return resource === 'ingresses' || resource === 'networkpolicies' ? [rareValidationModule] : [];
 }

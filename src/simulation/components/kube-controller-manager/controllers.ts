@@ -1,9 +1,8 @@
 import { AttachDetachController } from './attachdetach/controller.ts';
 import { TokenCleaner } from './bootstrap/cleaner.ts';
 import { BootstrapSigner } from './bootstrap/signer.ts';
-import { CsrApprover } from './certificates/approving.ts';
 import { CsrCleaner } from './certificates/cleaner.ts';
-import { CsrSigner } from './certificates/signing.ts';
+import { followRequests } from './certificates/requests.ts';
 import { ClusterRoleAggregationController } from './clusterroleaggregation/controller.ts';
 import type { ControllerContext, ControllerIdentity } from './context.ts';
 import { CronJobController } from './cronjob/controller.ts';
@@ -157,13 +156,13 @@ export const controllers: readonly ControllerDescriptor[] = [
     name: 'certificatesigningrequest-signing-controller',
     aliases: ['csrsigning'],
     account: 'certificate-controller',
-    start: (context) => new CsrSigner(context),
+    start: (context) => followRequests(context, 'csrsigning', 'signRequest'),
   },
   {
     name: 'certificatesigningrequest-approving-controller',
     aliases: ['csrapproving'],
     account: 'certificate-controller',
-    start: (context) => new CsrApprover(context),
+    start: (context) => followRequests(context, 'certificate', 'approveRequest'),
   },
   {
     name: 'certificatesigningrequest-cleaner-controller',

@@ -1,5 +1,5 @@
 import type { ConfigTypes } from '../../apimachinery/decode-config.ts';
-import { splitNames, Support } from '../../contracts/support.ts';
+import { fields, Support } from '../../contracts/support.ts';
 import { instead } from './flag-support.ts';
 
 const COMPONENT = 'extraArgs:[]Arg extraVolumes:[]HostPathMount extraEnvs:[]any';
@@ -44,11 +44,6 @@ export const earlierConfigTypes: ConfigTypes = Object.fromEntries(
     Discovery: `${configTypes['Discovery']} timeout`,
   }).map(([name, fields]) => [name, fields.replace(ADDED_IN_V1BETA4, '').replaceAll('[]Arg', 'map[]string')]),
 );
-
-const fields = (types: Readonly<Record<string, string>>): string =>
-  Object.entries(types)
-    .flatMap(([type, names]) => splitNames(names).map((name) => `${type}.${name}`))
-    .join(' ');
 
 /** A field that is set to what Kubeglass uses anyway, as in `kubeadm config print init-defaults`, gets no note. */
 export const configurationFields = new Support({

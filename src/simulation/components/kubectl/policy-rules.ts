@@ -1,7 +1,6 @@
 import { compareStrings } from '../../apimachinery/equality.ts';
 import { breakdown, type Rule } from '../../kinds/rbac/policy-comparator.ts';
-
-const bracket = (list: readonly string[] | undefined): string => `[${(list ?? []).join(' ')}]`;
+import { goList } from './describe/go-values.ts';
 
 /** Merges rules for the same resource and name. Source: pkg/util/rbac, CompactRules. */
 export function compactRules(rules: readonly Rule[]): Rule[] {
@@ -24,13 +23,13 @@ export function compactRules(rules: readonly Rule[]): Rule[] {
 
 /** Returns a rule's sort key, which starts with its verbs. */
 const textOf = ({ verbs, apiGroups, resources, resourceNames, nonResourceURLs }: Rule): string =>
-  `&PolicyRule{Verbs:${bracket(verbs)},APIGroups:${bracket(apiGroups)},Resources:${bracket(resources)},ResourceNames:${bracket(resourceNames)},NonResourceURLs:${bracket(nonResourceURLs)},}`;
+  `&PolicyRule{Verbs:${goList(verbs)},APIGroups:${goList(apiGroups)},Resources:${goList(resources)},ResourceNames:${goList(resourceNames)},NonResourceURLs:${goList(nonResourceURLs)},}`;
 
 /** `deployments.apps/scale`, tab, paths, tab, names, tab, verbs. Source: kubectl describe, CombineResourceGroup. */
 export function ruleLine({ apiGroups = [], resources = [], resourceNames, nonResourceURLs, verbs }: Rule): string {
   const [resource = '', subresource] = split(resources[0] ?? '');
   const grouped = apiGroups[0] ? `${resource}.${apiGroups[0]}` : resource;
-  return `${subresource === undefined ? grouped : `${grouped}/${subresource}`}\t${bracket(nonResourceURLs)}\t${bracket(resourceNames)}\t${bracket(verbs)}`;
+  return `${subresource === undefined ? grouped : `${grouped}/${subresource}`}\t${goList(nonResourceURLs)}\t${goList(resourceNames)}\t${goList(verbs)}`;
 }
 
 function split(resource: string): readonly string[] {

@@ -17,9 +17,8 @@ import { RuntimeWatch } from './node/runtime-state.ts';
 import { NodeStatusUpdater } from './node/status-updater.ts';
 import type { KubeletOptions } from './options.ts';
 import { PodCache } from './runtime/pod-cache.ts';
-import { kubeletPage } from './pages.ts';
 import { resourceMetrics } from './resource-metrics.ts';
-import { KubeletServer } from './server.ts';
+import { kubeletFeaturesModule } from './lazy.ts';
 import { StatusManager } from './status/manager.ts';
 
 export type { KubeletOptions } from './options.ts';
@@ -117,14 +116,17 @@ function followNetwork(context: KubeletContext, runtime: RuntimeWatch): void {
 function serveOthers(context: KubeletContext, kubelet: Kubelet, cache: PodCache): void {
   const { self } = context;
   const { workers } = kubelet;
-  const server = new KubeletServer(context, workers, cache, (worker) => kubelet.fillAccount(worker));
   const used = (): ResourceMetrics => resourceMetrics(context, workers, cache);
-  self.serve('kubelet', (body, call) => server.answer(body as KubeletCall, call));
+  self.serve('kubelet', function* (body, call) {
+    const { KubeletServer } = yield* kubeletFeaturesModule.load();
+    const server = new KubeletServer(context, workers, cache, (worker) => kubelet.fillAccount(worker));
+    return yield* server.answer(body as KubeletCall, call);
+  });
   self.serve('metrics/resource', function* () {
     return used();
   });
   self.serve('http', function* (path) {
-    return kubeletPage({ context, workers, used }, path as string);
+    return (yield* kubeletFeaturesModule.load()).kubeletPage({ context, workers, used }, path as string);
   });
   self.serve('retry-images', function* (body) {
     const isChanged = body as (role: ContainerRole) => boolean;

@@ -1,9 +1,5 @@
 import type { DaemonSet, DaemonSetSpec } from 'kubernetes-types/apps/v1.d.ts';
 import { deepEqual } from '../../apimachinery/equality.ts';
-import { forbidden, goText, invalid, notSupported, path, required } from '../../apimachinery/field.ts';
-import type { FieldError, Path } from '../../apimachinery/field.ts';
-import { goIntOrString, goPointer, quote } from '../../apimachinery/go-format.ts';
-import { validateLabelSelector } from '../../apimachinery/label-selector-validation.ts';
 import type { Typed } from '../../apimachinery/meta.ts';
 import type { Release } from '../../versions/index.ts';
 import { ageOf } from '../age.ts';
@@ -12,12 +8,9 @@ import { withDefaultTemplate } from '../core/pod/defaults.ts';
 import { podWarnings } from '../core/pod/warnings.ts';
 import { declareKind } from '../declare.ts';
 import { changeField, fill, fillZero, withField } from '../fill.ts';
-import { goLabelSelector, isEmptySelector, selectorIsUnreadable, selectorText } from '../label-validation.ts';
-import { podTemplateErrors } from '../pod-template-validation.ts';
+import { selectorText } from '../label-validation.ts';
 import { specAndStatus } from '../strategies.ts';
-import { nonNegative } from '../values.ts';
-import { above100Errors, intOrPercentErrors, plainNumber } from './deployment/validation.ts';
-import { mismatchErrors, restartsAlways } from './template-selector.ts';
+import { deferred } from '../lazy.ts';
 
 const emptyStatus = { currentNumberScheduled: 0, numberMisscheduled: 0, desiredNumberScheduled: 0, numberReady: 0 };
 const generationAnnotation = 'deprecated.daemonset.template.generation';
@@ -45,10 +38,10 @@ export const daemonSetKind = declareKind<Typed<DaemonSet>>({
       const changed = !deepEqual(set.spec?.template, old.spec?.template);
       return withTemplateGeneration(prepare.prepareForUpdate(set, old, context), changed ? before + 1 : before);
     },
-    validate,
+    validate: deferred('validateDaemonSet'),
     warningsOnCreate: (set) => podWarnings(set.spec?.template, 'spec.template'),
     warningsOnUpdate: (set, old) => (set.spec === old.spec ? [] : podWarnings(set.spec?.template, 'spec.template')),
-    validateUpdate,
+    validateUpdate: deferred('validateDaemonSetUpdate'),
   },
   printer: {
     columns: [
@@ -116,74 +109,4 @@ function defaultSpec(spec: DaemonSetSpec, release?: Release): DaemonSetSpec {
     },
   );
   return withDefaultTemplate(result, release);
-}
-
-const at = path('spec');
-
-/**
- * A missing selector matches nothing, so it's reported as a mismatch with the template. Source: kubernetes v1.32
- * pkg/apis/apps/validation, ValidateDaemonSetSpec.
- */
-function validate(set: Typed<DaemonSet>, release?: Release): FieldError[] {
-  const spec = set.spec ?? ({} as DaemonSetSpec);
-  const template = spec.template ?? {};
-  const [place, pods] = [at.child('selector'), at.child('template', 'spec')];
-  const errors = validateLabelSelector(spec.selector, place);
-  if (!selectorIsUnreadable(spec.selector))
-    errors.push(...mismatchErrors(template, spec.selector, at.child('template')));
-  if (spec.selector && isEmptySelector(spec.selector))
-    errors.push(invalid(place, goLabelSelector(spec.selector), 'empty selector is invalid for daemonset'));
-  errors.push(
-    ...podTemplateErrors(template, at.child('template'), release),
-    ...restartsAlways(template.spec?.restartPolicy, at.child('template')),
-  );
-  if (template.spec?.activeDeadlineSeconds != null)
-    errors.push(forbidden(pods.child('activeDeadlineSeconds'), 'activeDeadlineSeconds in DaemonSet is not Supported'));
-  errors.push(
-    ...nonNegative(spec.minReadySeconds, at.child('minReadySeconds')),
-    ...validateStrategy(spec, at.child('updateStrategy')),
-  );
-  return [...errors, ...nonNegative(spec.revisionHistoryLimit, at.child('revisionHistoryLimit'))];
-}
-
-function validateStrategy(spec: DaemonSetSpec, place: Path): FieldError[] {
-  const { type, rollingUpdate } = spec.updateStrategy ?? {};
-  if (type === 'OnDelete') return [];
-  if (type !== 'RollingUpdate') {
-    const shown = `apps.DaemonSetUpdateStrategy{Type:${quote(type ?? '')}, RollingUpdate:${goPointer('apps.RollingUpdateDaemonSet', rollingUpdate)}}`;
-    return [
-      notSupported(place, goText(shown, ['DaemonSetUpdateStrategy', spec.updateStrategy]), [
-        'RollingUpdate',
-        'OnDelete',
-      ]),
-    ];
-  }
-  if (!rollingUpdate) return [required(place.child('rollingUpdate'), '')];
-  const [unavailable, surge] = [
-    place.child('rollingUpdate', 'maxUnavailable'),
-    place.child('rollingUpdate', 'maxSurge'),
-  ];
-  const errors = [
-    ...intOrPercentErrors(rollingUpdate.maxUnavailable, unavailable),
-    ...intOrPercentErrors(rollingUpdate.maxSurge, surge),
-    ...above100Errors(rollingUpdate.maxUnavailable, unavailable),
-    ...above100Errors(rollingUpdate.maxSurge, surge),
-  ];
-  const [hasUnavailable, hasSurge] = [
-    plainNumber(rollingUpdate.maxUnavailable) !== 0,
-    plainNumber(rollingUpdate.maxSurge) !== 0,
-  ];
-  if (hasUnavailable && hasSurge)
-    errors.push(
-      invalid(surge, goIntOrString(rollingUpdate.maxSurge), 'may not be set when maxUnavailable is non-zero'),
-    );
-  if (!hasUnavailable && !hasSurge) errors.push(required(unavailable, 'cannot be 0 when maxSurge is 0'));
-  return errors;
-}
-
-function validateUpdate(set: Typed<DaemonSet>, old: Typed<DaemonSet>, release?: Release): FieldError[] {
-  const errors = set.spec === old.spec ? [] : validate(set, release);
-  if (!deepEqual(set.spec?.selector, old.spec?.selector))
-    errors.push(invalid(at.child('selector'), goLabelSelector(set.spec?.selector), 'field is immutable'));
-  return errors;
 }

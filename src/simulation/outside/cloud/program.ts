@@ -3,6 +3,7 @@ import { type CloudCall, isCloudError } from '../../contracts/cloud.ts';
 import type { Actor, Process, Program } from '../../engine/index.ts';
 import { describeAnswer, describeCall, withCall } from './calls.ts';
 import type { Provider } from './provider.ts';
+import { Balancer } from './balancer.ts';
 
 /** The latency of each API call. */
 const ANSWER_US = 150_000;
@@ -43,7 +44,7 @@ function* answer(provider: Provider, call: CloudCall, { engine }: Actor): Proces
     case 'GetLoadBalancer':
       return provider.balancer(call.name) !== undefined;
     case 'EnsureLoadBalancer': {
-      const balancer = provider.ensureBalancer(call.spec);
+      const balancer = provider.ensureBalancer(call.spec, Balancer);
       if (isCloudError(balancer)) return balancer;
       yield Math.max(0, balancer.readyAtUs - engine.nowUs);
       balancer.begin();

@@ -2,7 +2,7 @@ import type { CloudInspection } from '../../../protocol/insides/cloud.ts';
 import { milliValue, value } from '../../apimachinery/quantity.ts';
 import type { CloudBalancerSpec, CloudError, CloudInstance, CloudQuota, CloudRoute } from '../../contracts/cloud.ts';
 import type { Actor, Engine, Machine } from '../../engine/index.ts';
-import { Balancer } from './balancer.ts';
+import type { Balancer } from './balancer.ts';
 import { BalancerNetwork } from './network.ts';
 import type { NodeGroup } from './node-group.ts';
 import { Quotas } from './quotas.ts';
@@ -119,8 +119,8 @@ export class Provider {
     return this.balancers.get(name);
   }
 
-  /** Creates or updates the load balancer with that name. It's ready at its `readyAtUs`. */
-  ensureBalancer(spec: CloudBalancerSpec): Balancer | CloudError {
+  /** Creates or updates a load balancer. It's ready at its `readyAtUs`. The caller has downloaded its class. */
+  ensureBalancer(spec: CloudBalancerSpec, LoadedBalancer: typeof Balancer): Balancer | CloudError {
     const known = this.balancers.get(spec.name);
     if (known) {
       known.change(spec);
@@ -128,7 +128,7 @@ export class Provider {
     }
     const refusal = this.quotas.refuse('load-balancers', this.balancers.size);
     if (refusal) return refusal;
-    const balancer = new Balancer(this.network, spec, this.engine.nowUs + MAKING_US, () => this.onChange());
+    const balancer = new LoadedBalancer(this.network, spec, this.engine.nowUs + MAKING_US, () => this.onChange());
     this.balancers.set(spec.name, balancer);
     this.onChange();
     return balancer;

@@ -1,9 +1,20 @@
-import type { Actor, RandomStream } from '../../engine/index.ts';
-import { Client, EventRecorder, runWorkers, SharedInformerFactory, Workqueue } from '../../client-go/index.ts';
-import type { Process } from '../../engine/index.ts';
+import type { Node } from 'kubernetes-types/core/v1.d.ts';
+import type { Typed } from '../../apimachinery/meta.ts';
+import { value } from '../../apimachinery/quantity.ts';
+import type { Actor, Process, RandomStream } from '../../engine/index.ts';
+import {
+  Client,
+  EventRecorder,
+  resources,
+  runWorkers,
+  type SharedInformer,
+  SharedInformerFactory,
+  Workqueue,
+} from '../../client-go/index.ts';
 import type { Disks } from './disks.ts';
 import { drivers } from './drivers.ts';
 import { ACCOUNT, NAMESPACE } from './manifests.ts';
+import type { AttachmentObject, ClaimObject, ClassObject, VolumeObject } from './resources.ts';
 
 /**
  * A driver's retry backoff starts at 1 s and doubles up to 5 min. Source: external-provisioner, --retry-interval-start
@@ -19,9 +30,16 @@ export class StorageContext {
   readonly random: RandomStream;
   readonly self: Actor;
   readonly disks: Disks;
+  readonly isMinikube: boolean;
+  readonly claims: SharedInformer<ClaimObject>;
+  readonly volumes: SharedInformer<VolumeObject>;
+  readonly classes: SharedInformer<ClassObject>;
+  readonly attachments: SharedInformer<AttachmentObject>;
+  readonly nodes: SharedInformer<Typed<Node>>;
   private readonly recorders = new Map<string, EventRecorder>();
 
-  constructor(self: Actor, server: () => Actor, disks: Disks) {
+  constructor(self: Actor, server: () => Actor, disks: Disks, isMinikube = false) {
+    this.isMinikube = isMinikube;
     this.self = self;
     this.disks = disks;
     this.client = new Client(self, server, {
@@ -31,6 +49,11 @@ export class StorageContext {
       burst: 100,
     });
     this.informers = new SharedInformerFactory(this.client);
+    this.claims = this.informers.informer(resources.persistentVolumeClaims);
+    this.volumes = this.informers.informer(resources.persistentVolumes);
+    this.classes = this.informers.informer(resources.storageClasses);
+    this.attachments = this.informers.informer(resources.volumeAttachments);
+    this.nodes = this.informers.informer(resources.nodes);
     this.random = self.engine.random.stream(`${self.id}/latency`);
     const names = self.engine.random.stream(`${self.id}/names`);
     // The provisioner's identity consists of the driver, its pod and a random number.
@@ -56,3 +79,5 @@ export class StorageContext {
     return queue;
   }
 }
+
+export const wantedBytes = (claim: ClaimObject): number => value(claim.spec?.resources?.requests?.storage);

@@ -1,19 +1,22 @@
 import type { InspectionOf } from '../../../protocol/insides/index.ts';
 import { compareStrings } from '../../apimachinery/equality.ts';
-import { install } from '../../client-go/index.ts';
+import { install, type Workqueue } from '../../client-go/index.ts';
 import { type CsiNodeCall, type CsiNodeInfo, isCsiError } from '../../contracts/csi.ts';
 import type { Actor, Process, Program } from '../../engine/index.ts';
 import { listFiles } from '../../linux/index.ts';
-import { ExternalAttacher } from './attacher.ts';
-import { StorageContext } from './context.ts';
+import { StorageContext, wantedBytes } from './context.ts';
 import { Disks } from './disks.ts';
 import { driverOf, drivers } from './drivers.ts';
 import type { StorageInspection } from '../../../protocol/insides/storage.ts';
 import { manifestsOf } from './manifests.ts';
-import { ExternalProvisioner } from './provisioner.ts';
-import { ExternalResizer } from './resizer.ts';
+import { objectKey } from '../../apimachinery/meta.ts';
+import { value } from '../../apimachinery/quantity.ts';
+import type { LazyModule } from '../../loading/lazy-module.ts';
+
+type Sync = 'provisionClaim' | 'reclaimVolume' | 'syncAttachment' | 'resizeClaim';
 
 export interface StorageOptions {
+  readonly sidecars: LazyModule<Record<Sync, (context: StorageContext, key: string) => Process<string | void>>>;
   readonly server: () => Actor;
   /** Has minikube's StorageClass instead of the usual three. */
   readonly isMinikube?: boolean;
@@ -28,7 +31,7 @@ const MAX_LISTED = 64;
  * feature gates. Snapshots, CSIStorageCapacity and raw block devices aren't supported. A claim for any other
  * provisioner stays Pending, as if that provisioner weren't installed.
  */
-export function storageProgram({ server, isMinikube }: StorageOptions): Program {
+export function storageProgram({ server, isMinikube, sidecars }: StorageOptions): Program {
   return function* (self: Actor): Process<void> {
     const disks = new Disks(self.machine, !self.engine.leniency.createsEmptyDisks);
     self.inspect = (): InspectionOf<'storage'> => inspect(disks);
@@ -36,16 +39,28 @@ export function storageProgram({ server, isMinikube }: StorageOptions): Program 
       return answer(disks, body as CsiNodeCall, self);
     });
     yield* install(self, server, 'storage', manifestsOf(isMinikube));
-    const context = new StorageContext(self, server, disks);
-    const sidecars = [
-      new ExternalProvisioner(context, isMinikube),
-      new ExternalAttacher(context),
-      new ExternalResizer(context),
-    ];
+    const context = new StorageContext(self, server, disks, isMinikube);
     context.informers.start();
     yield* context.informers.waitForSync();
-    for (const sidecar of sidecars) sidecar.start();
+    startSidecars(context, sidecars);
   };
+}
+
+function startSidecars(context: StorageContext, module: StorageOptions['sidecars']): void {
+  const queue = (name: string, sync: Sync): Workqueue =>
+    context.queue(name, (key) => module.run((sidecars) => sidecars[sync](context, key)));
+  const [claims, volumes] = [queue('claims', 'provisionClaim'), queue('volumes', 'reclaimVolume')];
+  context.claims.addHandler({ onWrite: (claim) => claims.add(objectKey(claim)) });
+  context.volumes.addHandler({ onWrite: (volume) => volumes.add(objectKey(volume)) });
+  const attachments = queue('attachments', 'syncAttachment');
+  context.attachments.addHandler({ onWrite: (attachment) => attachments.add(objectKey(attachment)) });
+  const sizes = queue('sizes', 'resizeClaim');
+  context.claims.addHandler({
+    onWrite: (claim) => {
+      if (claim.status?.phase === 'Bound' && wantedBytes(claim) > value(claim.status.capacity?.storage))
+        sizes.add(objectKey(claim));
+    },
+  });
 }
 
 function answer(disks: Disks, call: CsiNodeCall, self: Actor): unknown {

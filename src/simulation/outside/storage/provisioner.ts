@@ -1,20 +1,14 @@
-import type { Node } from 'kubernetes-types/core/v1.d.ts';
-import { objectKey, type Typed } from '../../apimachinery/meta.ts';
+import { objectKey } from '../../apimachinery/meta.ts';
 import { bytesQuantity, value } from '../../apimachinery/quantity.ts';
 import { isAlreadyExists, isNotFound } from '../../apimachinery/status.ts';
-import { isFailure, resources, type SharedInformer, type Workqueue } from '../../client-go/index.ts';
-import {
-  persistentVolumeClaims,
-  persistentVolumes,
-  storageClasses,
-  volumeAttachments,
-} from '../../client-go/resources.ts';
+import { isFailure } from '../../client-go/index.ts';
+import { persistentVolumeClaims, persistentVolumes } from '../../client-go/resources.ts';
 import { isCsiError } from '../../contracts/csi.ts';
 import type { Process } from '../../engine/index.ts';
 import type { StorageContext } from './context.ts';
 import { type Driver, driverOf, laptopDrivers } from './drivers.ts';
 import { affinityOf, placeOf, SELECTED_NODE } from './placement.ts';
-import type { AttachmentObject, ClaimObject, ClassObject, VolumeObject } from './resources.ts';
+import type { ClaimObject, ClassObject, VolumeObject } from './resources.ts';
 
 const PROVISIONER = 'volume.kubernetes.io/storage-provisioner';
 const PROVISIONED_BY = 'pv.kubernetes.io/provisioned-by';
@@ -25,173 +19,165 @@ const GI = 1_073_741_824;
  * Creates volumes for claims with its drivers' StorageClasses, and deletes them when they're released. Source:
  * kubernetes-csi external-provisioner and sig-storage-lib-external-provisioner controller/controller.go.
  */
-export class ExternalProvisioner {
-  private readonly claims: SharedInformer<ClaimObject>;
-  private readonly volumes: SharedInformer<VolumeObject>;
-  private readonly classes: SharedInformer<ClassObject>;
-  private readonly attachments: SharedInformer<AttachmentObject>;
-  private readonly nodes: SharedInformer<Typed<Node>>;
-  private readonly context: StorageContext;
-  private readonly isMinikube: boolean;
-
-  constructor(context: StorageContext, isMinikube = false) {
-    this.isMinikube = isMinikube;
-    this.context = context;
-    const { informers } = context;
-    this.claims = informers.informer(persistentVolumeClaims);
-    this.volumes = informers.informer(persistentVolumes);
-    this.classes = informers.informer(storageClasses);
-    this.attachments = informers.informer(volumeAttachments);
-    this.nodes = informers.informer(resources.nodes);
-  }
-
-  start(): void {
-    const claims = this.context.queue('claims', (key) => this.syncClaim(key));
-    const volumes = this.context.queue('volumes', (key) => this.syncVolume(key));
-    this.follow(this.claims, claims);
-    this.follow(this.volumes, volumes);
-  }
-
-  private follow<T extends ClaimObject | VolumeObject>(informer: SharedInformer<T>, queue: Workqueue): void {
-    informer.addHandler({ onWrite: (object) => queue.add(objectKey(object)) });
-  }
-
-  private *syncClaim(key: string): Process<string | void> {
-    const claim = this.claims.store.get(key);
-    const provisioner = claim?.metadata.annotations?.[PROVISIONER];
-    const driver = driverOf(provisioner) ?? (this.isMinikube ? laptopDrivers.get(provisioner) : undefined);
-    if (!claim || !driver || claim.spec?.volumeName || claim.metadata.deletionTimestamp) return undefined;
-    const storageClass = this.classes.get('', claim.spec?.storageClassName ?? '');
-    if (!storageClass || storageClass.provisioner !== provisioner) return undefined;
-    if (storageClass.volumeBindingMode === 'WaitForFirstConsumer' && !claim.metadata.annotations?.[SELECTED_NODE])
-      return undefined;
-    if (this.volumes.get('', volumeName(claim))) return undefined;
-    return yield* this.provision(driver, claim, storageClass);
-  }
-
-  private *provision(driver: Driver, claim: ClaimObject, storageClass: ClassObject): Process<string | void> {
-    const { disks, self } = this.context;
-    this.context
-      .recorder(driver.name)
-      .event(
-        claim,
-        'Normal',
-        'Provisioning',
-        `External provisioner is provisioning volume for claim "${objectKey(claim)}"`,
-      );
-    yield this.context.takes(driver.createUs);
-    const modes = claim.spec?.accessModes ?? [];
-    const unsupported = modes.find((mode) => !driver.accessModes.includes(mode));
-    if (unsupported !== undefined)
-      return this.failed(
-        driver,
-        claim,
-        storageClass,
-        `rpc error: code = InvalidArgument desc = access mode ${unsupported} is not supported`,
-      );
-    const place = placeOf(driver, claim, storageClass, this.nodes.store.values());
-    if (place === undefined)
-      return this.failed(
-        driver,
-        claim,
-        storageClass,
-        'error generating accessibility requirements: no available topology found',
-      );
-    const disk = disks.create(driver, handleOf(driver, claim), place, bytesOf(claim));
-    self.touch();
-    if (isCsiError(disk)) {
-      const words = this.failed(driver, claim, storageClass, disk.error);
-      // Another node may have enough space, so let the scheduler choose again.
-      if (disk.error.includes('ResourceExhausted')) yield* this.giveBack(claim);
-      return words;
-    }
-    const volume = volumeFor(driver, claim, storageClass, place, disk.bytes);
-    const reply = yield* this.context.client.resource(persistentVolumes).create(volume);
-    if (isFailure(reply) && !isAlreadyExists(reply)) return reply.message;
-    this.context
-      .recorder(driver.name)
-      .event(claim, 'Normal', 'ProvisioningSucceeded', `Successfully provisioned volume ${volume.metadata.name}`);
-    self.why('storage.provisioned', `persistentvolumeclaims/${objectKey(claim)}`, {
-      claim: claim.metadata.name!,
-      volume: volume.metadata.name!,
-      driver: driver.name,
-      place,
-    });
+export function* provisionClaim(context: StorageContext, key: string): Process<string | void> {
+  const claim = context.claims.store.get(key);
+  const provisioner = claim?.metadata.annotations?.[PROVISIONER];
+  const driver = driverOf(provisioner) ?? (context.isMinikube ? laptopDrivers.get(provisioner) : undefined);
+  if (!claim || !driver || claim.spec?.volumeName || claim.metadata.deletionTimestamp) return undefined;
+  const storageClass = context.classes.get('', claim.spec?.storageClassName ?? '');
+  if (!storageClass || storageClass.provisioner !== provisioner) return undefined;
+  if (storageClass.volumeBindingMode === 'WaitForFirstConsumer' && !claim.metadata.annotations?.[SELECTED_NODE])
     return undefined;
-  }
+  if (context.volumes.get('', volumeName(claim))) return undefined;
+  return yield* provision(context, driver, claim, storageClass);
+}
 
-  private failed(driver: Driver, claim: ClaimObject, { metadata }: ClassObject, error: string): string {
-    const words = `failed to provision volume with StorageClass "${metadata.name}": ${error}`;
-    this.context.recorder(driver.name).event(claim, 'Warning', 'ProvisioningFailed', words);
-    this.context.self.why('storage.provisioning-failed', `persistentvolumeclaims/${objectKey(claim)}`, {
-      claim: claim.metadata.name!,
-      driver: driver.name,
-      error,
-    });
+function* provision(
+  context: StorageContext,
+  driver: Driver,
+  claim: ClaimObject,
+  storageClass: ClassObject,
+): Process<string | void> {
+  const { disks, self } = context;
+  context
+    .recorder(driver.name)
+    .event(
+      claim,
+      'Normal',
+      'Provisioning',
+      `External provisioner is provisioning volume for claim "${objectKey(claim)}"`,
+    );
+  yield context.takes(driver.createUs);
+  const modes = claim.spec?.accessModes ?? [];
+  const unsupported = modes.find((mode) => !driver.accessModes.includes(mode));
+  if (unsupported !== undefined)
+    return failed(
+      context,
+      driver,
+      claim,
+      storageClass,
+      `rpc error: code = InvalidArgument desc = access mode ${unsupported} is not supported`,
+    );
+  const place = placeOf(driver, claim, storageClass, context.nodes.store.values());
+  if (place === undefined)
+    return failed(
+      context,
+      driver,
+      claim,
+      storageClass,
+      'error generating accessibility requirements: no available topology found',
+    );
+  const disk = disks.create(driver, handleOf(driver, claim), place, bytesOf(claim));
+  self.touch();
+  if (isCsiError(disk)) {
+    const words = failed(context, driver, claim, storageClass, disk.error);
+    // Another node may have enough space, so let the scheduler choose again.
+    if (disk.error.includes('ResourceExhausted')) yield* giveBack(context, claim);
     return words;
   }
+  const volume = volumeFor(driver, claim, storageClass, place, disk.bytes);
+  const reply = yield* context.client.resource(persistentVolumes).create(volume);
+  if (isFailure(reply) && !isAlreadyExists(reply)) return reply.message;
+  context
+    .recorder(driver.name)
+    .event(claim, 'Normal', 'ProvisioningSucceeded', `Successfully provisioned volume ${volume.metadata.name}`);
+  self.why('storage.provisioned', `persistentvolumeclaims/${objectKey(claim)}`, {
+    claim: claim.metadata.name!,
+    volume: volume.metadata.name!,
+    driver: driver.name,
+    place,
+  });
+  return undefined;
+}
 
-  private *giveBack({ metadata }: ClaimObject): Process<void> {
-    if (!metadata.annotations?.[SELECTED_NODE]) return;
-    yield* this.context.client
-      .resource(persistentVolumeClaims)
-      .patch(metadata.namespace!, metadata.name!, 'application/merge-patch+json', {
-        metadata: { annotations: { [SELECTED_NODE]: null } },
-      });
-  }
+function failed(
+  context: StorageContext,
+  driver: Driver,
+  claim: ClaimObject,
+  { metadata }: ClassObject,
+  error: string,
+): string {
+  const words = `failed to provision volume with StorageClass "${metadata.name}": ${error}`;
+  context.recorder(driver.name).event(claim, 'Warning', 'ProvisioningFailed', words);
+  context.self.why('storage.provisioning-failed', `persistentvolumeclaims/${objectKey(claim)}`, {
+    claim: claim.metadata.name!,
+    driver: driver.name,
+    error,
+  });
+  return words;
+}
 
-  /** Deletes a released volume if its reclaim policy is Delete. The disk is deleted first. */
-  private *syncVolume(name: string): Process<string | void> {
-    const volume = this.volumes.get('', name);
-    const driver = driverOf(volume?.metadata.annotations?.[PROVISIONED_BY]);
-    if (!volume || !driver) return undefined;
-    const finalizers = volume.metadata.finalizers ?? [];
-    const deletes = volume.spec?.persistentVolumeReclaimPolicy === 'Delete';
-    if (deletes !== finalizers.includes(FINALIZER) && !volume.metadata.deletionTimestamp)
-      return yield* this.setFinalizers(
-        volume,
-        deletes ? [...finalizers, FINALIZER] : finalizers.filter((one) => one !== FINALIZER),
-      );
-    if (!deletes || (volume.status?.phase !== 'Released' && volume.status?.phase !== 'Failed')) return undefined;
-    if (!finalizers.includes(FINALIZER)) return undefined;
-    return yield* this.remove(driver, volume, finalizers);
-  }
+function* giveBack(context: StorageContext, { metadata }: ClaimObject): Process<void> {
+  if (!metadata.annotations?.[SELECTED_NODE]) return;
+  yield* context.client
+    .resource(persistentVolumeClaims)
+    .patch(metadata.namespace!, metadata.name!, 'application/merge-patch+json', {
+      metadata: { annotations: { [SELECTED_NODE]: null } },
+    });
+}
 
-  private *remove(driver: Driver, volume: VolumeObject, finalizers: readonly string[]): Process<string | void> {
-    const name = volume.metadata.name!;
-    const { disks, self, client } = this.context;
-    const node = this.nodeWith(name);
-    if (node !== undefined) {
-      const words = `persistentvolume ${name} is still attached to node ${node}`;
-      this.context.recorder(driver.name).event(volume, 'Warning', 'VolumeFailedDelete', words);
-      return words;
-    }
-    yield this.context.takes(driver.deleteUs);
-    disks.delete(volume.spec!.csi!.volumeHandle);
-    self.touch();
-    if (!volume.metadata.deletionTimestamp) {
-      const reply = yield* client.resource(persistentVolumes).delete('', name);
-      if (isFailure(reply) && !isNotFound(reply)) return reply.message;
-    }
-    self.why('storage.deleted', `persistentvolumes/${name}`, { volume: name, driver: driver.name });
-    return yield* this.setFinalizers(
+/** Deletes a released volume if its reclaim policy is Delete. The disk is deleted first. */
+export function* reclaimVolume(context: StorageContext, name: string): Process<string | void> {
+  const volume = context.volumes.get('', name);
+  const driver = driverOf(volume?.metadata.annotations?.[PROVISIONED_BY]);
+  if (!volume || !driver) return undefined;
+  const finalizers = volume.metadata.finalizers ?? [];
+  const deletes = volume.spec?.persistentVolumeReclaimPolicy === 'Delete';
+  if (deletes !== finalizers.includes(FINALIZER) && !volume.metadata.deletionTimestamp)
+    return yield* setFinalizers(
+      context,
       volume,
-      finalizers.filter((one) => one !== FINALIZER),
+      deletes ? [...finalizers, FINALIZER] : finalizers.filter((one) => one !== FINALIZER),
     );
-  }
+  if (!deletes || (volume.status?.phase !== 'Released' && volume.status?.phase !== 'Failed')) return undefined;
+  if (!finalizers.includes(FINALIZER)) return undefined;
+  return yield* remove(context, driver, volume, finalizers);
+}
 
-  private *setFinalizers({ metadata }: VolumeObject, finalizers: readonly string[]): Process<string | void> {
-    const reply = yield* this.context.client
-      .resource(persistentVolumes)
-      .patch('', metadata.name!, 'application/merge-patch+json', { metadata: { finalizers } });
-    return isFailure(reply) && !isNotFound(reply) ? reply.message : undefined;
+function* remove(
+  context: StorageContext,
+  driver: Driver,
+  volume: VolumeObject,
+  finalizers: readonly string[],
+): Process<string | void> {
+  const name = volume.metadata.name!;
+  const { disks, self, client } = context;
+  const node = nodeWith(context, name);
+  if (node !== undefined) {
+    const words = `persistentvolume ${name} is still attached to node ${node}`;
+    context.recorder(driver.name).event(volume, 'Warning', 'VolumeFailedDelete', words);
+    return words;
   }
+  yield context.takes(driver.deleteUs);
+  disks.delete(volume.spec!.csi!.volumeHandle);
+  self.touch();
+  if (!volume.metadata.deletionTimestamp) {
+    const reply = yield* client.resource(persistentVolumes).delete('', name);
+    if (isFailure(reply) && !isNotFound(reply)) return reply.message;
+  }
+  self.why('storage.deleted', `persistentvolumes/${name}`, { volume: name, driver: driver.name });
+  return yield* setFinalizers(
+    context,
+    volume,
+    finalizers.filter((one) => one !== FINALIZER),
+  );
+}
 
-  private nodeWith(volume: string): string | undefined {
-    for (const { spec } of this.attachments.store.values())
-      if (spec.source.persistentVolumeName === volume) return spec.nodeName;
-    return undefined;
-  }
+function* setFinalizers(
+  context: StorageContext,
+  { metadata }: VolumeObject,
+  finalizers: readonly string[],
+): Process<string | void> {
+  const reply = yield* context.client
+    .resource(persistentVolumes)
+    .patch('', metadata.name!, 'application/merge-patch+json', { metadata: { finalizers } });
+  return isFailure(reply) && !isNotFound(reply) ? reply.message : undefined;
+}
+
+function nodeWith(context: StorageContext, volume: string): string | undefined {
+  for (const { spec } of context.attachments.store.values())
+    if (spec.source.persistentVolumeName === volume) return spec.nodeName;
+  return undefined;
 }
 
 const volumeName = (claim: ClaimObject): string => `pvc-${claim.metadata.uid}`;

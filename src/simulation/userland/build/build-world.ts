@@ -6,7 +6,8 @@ import { accountsIn, idOf } from '../tools/accounts.ts';
 import { baseProgramsOf } from '../tools/base-programs.ts';
 import { instant, type Tool, type ToolCall } from '../tools/call.ts';
 import { optionsOf } from '../tools/options.ts';
-import { isExtra, isMissing, systemOf } from '../tools/packages.ts';
+import { isExtra, isMissing } from '../tools/packages.ts';
+import { systemOf } from '../tools/systems.ts';
 import { sharedTools } from '../tools/shared.ts';
 import type { BuildFiles } from './build-files.ts';
 

@@ -7,16 +7,13 @@ import { del, get, put, watch } from './keys.ts';
 import { compaction, defrag, endpointHealth, endpointStatus, moveLeader, versionOf } from './members.ts';
 import { memberAdd, memberList, memberPromote, memberRemove } from './reconfigure.ts';
 import { restore, save, status } from './snapshot.ts';
+import { instant } from '../tools/call.ts';
 
 export type { EtcdAdmin } from './call.ts';
 
 const PKI = '/etc/kubernetes/pki/etcd';
 
 type Run = (command: EtcdCommand) => Process<number>;
-const instantly = (run: (command: EtcdCommand) => number): Run =>
-  function* (command) {
-    return run(command);
-  };
 
 /** The subcommands by name. */
 const commands: Readonly<Record<string, Run>> = {
@@ -34,12 +31,12 @@ const commands: Readonly<Record<string, Run>> = {
   compaction,
   defrag,
   // Simulated members never run out of disk space, so there are no alarms.
-  'alarm list': instantly(() => 0),
-  'alarm disarm': instantly(() => 0),
+  'alarm list': instant(() => 0),
+  'alarm disarm': instant(() => 0),
   'snapshot save': save,
-  'snapshot status': instantly(status),
-  'snapshot restore': instantly(restore),
-  version: instantly(({ call, admin }) => {
+  'snapshot status': instant(status),
+  'snapshot restore': instant(restore),
+  version: instant(({ call, admin }) => {
     const version = versionOf(admin.members[0]);
     call.out(`${baseName(call.words[0])} version: ${version}\nAPI version: ${version.replace(/\.\d+$/, '')}\n`);
     return 0;

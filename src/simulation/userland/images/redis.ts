@@ -1,12 +1,11 @@
 import { isAssignable } from '../../contracts/bindings.ts';
-import { addressOf, type Bound, boundToList } from '../bind.ts';
+import { addressOf, type Bound, boundToList, isLocalOnly } from '../bind.ts';
 import type { ProgramMain } from '../../contracts/programs.ts';
 import { toolsModule } from '../lazy.ts';
 import type { Image, ProgramCall } from './image.ts';
 import { RedisData } from './redis-data.ts';
 import { followed } from './redis-follower.ts';
 import { redisSettings } from './redis-settings.ts';
-import { isLocalOnly } from './said-ports.ts';
 import { clock, longDate, mebibytes, print, serve, versionOf } from './serve.ts';
 import { databaseRefusal } from './data-directory.ts';
 

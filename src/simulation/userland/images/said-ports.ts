@@ -1,12 +1,6 @@
 import { isAssignable } from '../../contracts/bindings.ts';
-import { addressOf, type Bound, boundTo, splitAddress } from '../bind.ts';
+import { addressOf, type Bound, boundTo, isLocalOnly, splitAddress } from '../bind.ts';
 import type { ProgramIo } from '../../contracts/programs.ts';
-
-const LOCAL = /^(127(\.\d+){3}|localhost|-?::1|\[::1\])$/;
-
-/** Whether a server that binds to these addresses is reachable only through loopback. */
-export const isLocalOnly = (addresses: string | undefined): boolean =>
-  addresses !== undefined && addresses !== '' && addresses.split(/[\s,]+/).every((one) => LOCAL.test(one));
 
 /**
  * Extracts the listening ports from a server's arguments: `--port=8080`, `-p 8080`, `--bind 0.0.0.0:8000`,
@@ -18,7 +12,7 @@ export function saidPorts(words: readonly string[]): { readonly ports: readonly 
     Number(port),
   );
   const places = [...text.matchAll(/(?:^|[\s=])([\d.]+|localhost|\[::1?\]|\*|):(\d{2,5})(?=\s|$)/g)];
-  const isLocal = places.length > 0 && numbers.length === 0 && places.every(([, address]) => LOCAL.test(address));
+  const isLocal = places.length > 0 && numbers.length === 0 && places.every(([, address]) => isLocalOnly(address));
   return { ports: [...new Set([...numbers, ...places.map(([, , port]) => Number(port))])], isLocal };
 }
 

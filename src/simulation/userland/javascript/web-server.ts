@@ -1,7 +1,6 @@
 import type { HttpAnswer, HttpRequest } from '../../contracts/programs.ts';
 import { Future } from '../../engine/index.ts';
 import { allHeaders, bodyOfType, fieldsOf, jsonBodyOf } from '../images/request-headers.ts';
-import { isLocalOnly } from '../images/said-ports.ts';
 import { uriDecoded } from '../shell/escapes.ts';
 import { later, type ScriptSurroundings } from './surroundings.ts';
 import {
@@ -17,7 +16,7 @@ import {
   Thing,
   type Value,
 } from './values.ts';
-import { bindFailure, boundTo, isInUse } from '../bind.ts';
+import { bindFailure, boundTo, isInUse, isLocalOnly } from '../bind.ts';
 
 /** A request that is being answered. */
 interface Exchange {

@@ -1,12 +1,11 @@
 import type { HttpAnswer, HttpRequest } from '../../contracts/programs.ts';
 import { say } from '../images/client.ts';
 import { bodyOfType, capitalizedHeaders, fieldsOf, jsonBodyOf } from '../images/request-headers.ts';
-import { isLocalOnly } from '../images/said-ports.ts';
 import { clock, longDate } from '../images/serve.ts';
 import type { PythonSurroundings } from './library.ts';
 import { instant } from './methods.ts';
 import { Callable, Dict, isTrue, List, Module, PythonError, type Run, str, type Value } from './values.ts';
-import { bindFailure, boundTo } from '../bind.ts';
+import { bindFailure, boundTo, isLocalOnly } from '../bind.ts';
 import { isWildcard, LOCALHOST } from '../../contracts/bindings.ts';
 
 const DAY_US = 86_400_000_000;

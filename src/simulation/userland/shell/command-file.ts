@@ -1,5 +1,5 @@
 import type { ProgramIo } from '../../contracts/programs.ts';
-import { BINARY } from '../tools/packages.ts';
+import { BINARY } from '../tools/systems.ts';
 import { type Files, normal, type World } from './world.ts';
 
 export const DEFAULT_PATH = '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin';

@@ -1,7 +1,7 @@
 import type { ProgramIo, ProgramWait, ProgramMain } from '../../contracts/programs.ts';
 import { Future, type Process } from '../../engine/index.ts';
 import type { ContainerCall, ContainerTool, Tool, ToolCall } from '../tools/call.ts';
-import { BINARY, systemOf } from '../tools/packages.ts';
+import { BINARY, systemOf } from '../tools/systems.ts';
 import { permitted } from './permissions.ts';
 import { withPrograms } from './program-files.ts';
 import type { Output } from './streams.ts';

@@ -1,6 +1,7 @@
-import type { Process } from '../../engine/index.ts';
+import { type Process, Signal } from '../../engine/index.ts';
+import type { Memory } from './memory.ts';
 import type { Shell } from './shell.ts';
-import { Pipe, type Streams } from './streams.ts';
+import type { Input, Output, Streams } from './streams.ts';
 import type { Command } from './syntax.ts';
 import type { Job } from './world.ts';
 
@@ -59,4 +60,89 @@ export function* runPipe(
   shell.pipeCodes = codes;
   if (!shell.options.has('pipefail')) return codes.at(-1)!;
   return codes.findLast((code) => code !== 0) ?? 0;
+}
+
+/** The capacity of a Linux pipe. */
+const PIPE_BYTES = 65_536;
+
+/** Connects one program's output to another's input. Each line is passed on as soon as it's complete. */
+class Pipe implements Input {
+  readonly isTerminal = false;
+  /** Called once if the writer writes after the reader has closed the pipe. */
+  onBroken: (() => void) | undefined;
+  private lines: string[] = [];
+  private first = 0;
+  private bytes = 0;
+  private open = '';
+  private ended = false;
+  private deaf = false;
+  private keptBytes = 0;
+  private readonly signal = new Signal();
+  private readonly memory: Memory;
+
+  constructor(memory: Memory) {
+    this.memory = memory;
+  }
+
+  readonly write: Output = Object.assign((text: string): void => this.take(text), {
+    room: function* (this: Pipe): Process<void> {
+      while (this.bytes > PIPE_BYTES && !this.deaf) yield* this.signal.wait();
+    }.bind(this),
+  });
+
+  private take(text: string): void {
+    if (this.deaf) return this.broken();
+    const pieces = (this.open + text).split('\n');
+    this.open = pieces.pop()!;
+    // Output without newlines is passed on in chunks.
+    const isLong = this.open.length > PIPE_BYTES;
+    if (pieces.length === 0 && !isLong) return;
+    for (const piece of pieces) this.lines.push(`${piece}\n`);
+    if (isLong) {
+      this.lines.push(this.open);
+      this.open = '';
+    }
+    this.bytes += text.length;
+    this.signal.notify();
+  }
+
+  /** Closes the write end. */
+  end(): void {
+    if (this.open !== '') this.lines.push(this.open);
+    this.open = '';
+    this.ended = true;
+    this.signal.notify();
+  }
+
+  /** Closes the read end. */
+  leave(): void {
+    this.deaf = true;
+    this.lines = [];
+    this.memory.give(this.keptBytes);
+    this.keptBytes = 0;
+    this.signal.notify();
+  }
+
+  *line(): Process<string | undefined> {
+    while (this.first >= this.lines.length && !this.ended) yield* this.signal.wait();
+    const line = this.lines[this.first++];
+    if (this.first > 1_000 || this.first >= this.lines.length) {
+      this.lines = this.lines.slice(this.first);
+      this.first = 0;
+    }
+    if (line === undefined) return undefined;
+    this.bytes -= line.length;
+    if (this.bytes <= PIPE_BYTES) this.signal.notify();
+    return line;
+  }
+
+  keep(bytes: number): Process<void> {
+    this.keptBytes += bytes;
+    return this.memory.take(bytes);
+  }
+
+  private broken(): void {
+    this.onBroken?.();
+    this.onBroken = undefined;
+  }
 }

@@ -1,5 +1,5 @@
 import { toolsModule } from '../lazy.ts';
-import { BINARY } from '../tools/packages.ts';
+import { BINARY } from '../tools/systems.ts';
 import { baseName, type Files, parentOf } from './world.ts';
 
 /** Shows an image's programs as files in /bin and /usr/bin. */

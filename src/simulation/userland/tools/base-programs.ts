@@ -1,6 +1,6 @@
 import { splitNames } from '../../contracts/support.ts';
 import { baseName } from '../shell/world.ts';
-import { systemOf } from './packages.ts';
+import { systemOf } from './systems.ts';
 import { isDistroless } from '../images/contents.ts';
 
 /** Source: `busybox --list`, without most programs for hardware and for booting. */

@@ -72,7 +72,7 @@ export interface ContainerCall extends ToolCall {
 export type ContainerTool = (call: ContainerCall) => Process<number>;
 
 /** Wraps a function that returns an exit code as a program that takes no virtual time. */
-export const instant = <Call extends ToolCall>(run: (call: Call) => number): ((call: Call) => Process<number>) =>
+export const instant = <Call = ToolCall>(run: (call: Call) => number): ((call: Call) => Process<number>) =>
   function* (call) {
     return run(call);
   };

@@ -20,7 +20,8 @@ import { free, ifconfig, notPlayed, nproc, top, uptime } from './machine-state.t
 import { nc } from './nc.ts';
 import { hasBindTools, nslookup } from './nslookup.ts';
 import { managerOf } from './package-managers.ts';
-import { isExtra, isMissing, systemOf } from './packages.ts';
+import { isExtra, isMissing } from './packages.ts';
+import { systemOf } from './systems.ts';
 import { packetTools } from './packet-tools.ts';
 import { nsenter } from './nsenter.ts';
 import { ping } from './ping.ts';

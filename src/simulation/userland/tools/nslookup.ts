@@ -4,7 +4,7 @@ import { bindNslookup, recordText } from './bind-nslookup.ts';
 import { plain } from './lookup.ts';
 import { oldNslookup } from './old-nslookup.ts';
 import { ask, settingsOf } from './resolver.ts';
-import { BINARY } from './packages.ts';
+import { BINARY } from './systems.ts';
 import { triesOf, type Responses } from './lookup-tries.ts';
 
 /** BusyBox also prints the value without its final dot. */

@@ -1,7 +1,8 @@
 import type { Process } from '../../engine/index.ts';
 import { parentOf } from '../shell/world.ts';
 import type { ContainerCall, ContainerTool } from './call.ts';
-import { BINARY, programsIn, type System, systemOf } from './packages.ts';
+import { programsIn } from './packages.ts';
+import { BINARY, type System, systemOf } from './systems.ts';
 import { resolve } from './resolver.ts';
 
 const SECOND_US = 1_000_000;

@@ -1,7 +1,5 @@
 import { baseName } from '../shell/world.ts';
-
-/** The distribution family, which determines the available packages. */
-export type System = 'busybox' | 'alpine' | 'debian' | 'redhat';
+import { type System, systemOf } from './systems.ts';
 
 /** Programs and their package names on Debian, Alpine and Red Hat. A dash means that BusyBox already provides them. */
 const table = (): string => `
@@ -59,23 +57,6 @@ export const programsIn = (system: System, name: string): readonly string[] | un
   return found.length === 0 ? undefined : found.flatMap(({ programs }) => programs);
 };
 
-const systems: readonly (readonly [RegExp, System])[] = [
-  [/^busybox$/, 'busybox'],
-  [/^(alpine|bash)$/, 'alpine'],
-  [/^(centos|fedora|rockylinux|almalinux|amazonlinux|oraclelinux|mysql)$/, 'redhat'],
-  [
-    /^(ubuntu|debian|nginx|nginx-unprivileged|httpd|redis|postgres|mariadb|mongo|python|node|golang|openjdk|eclipse-temurin|perl|wordpress|memcached)$/,
-    'debian',
-  ],
-];
-
-/** Returns an image's distribution family, or undefined if it's unknown. */
-export function systemOf(image: string): System | undefined {
-  const [name, tag = ''] = baseName(image).split('@')[0].split(':');
-  const system = systems.find(([pattern]) => pattern.test(name))?.[1];
-  return system === 'debian' && tag.includes('alpine') ? 'alpine' : system;
-}
-
 /** The programs that images have in addition to those of their distribution. */
 const extras: Readonly<Record<string, string>> = {
   ubuntu: 'ps top free uptime pgrep pkill watch kill',
@@ -106,9 +87,6 @@ export function isMissing(program: string, image: string): boolean {
   if (own.split(' ').includes(program) && (system !== 'alpine' || name.startsWith('nginx'))) return false;
   return !(program === 'bash' && (system !== 'alpine' || name === 'bash' || name === 'postgres'));
 }
-
-/** The file header that marks a program installed by a package. */
-export const BINARY = '\x7fELF';
 
 /** Whether an image has a program that its distribution leaves to a package, such as `curl` in nginx. */
 export const isExtra = (program: string, image: string): boolean =>

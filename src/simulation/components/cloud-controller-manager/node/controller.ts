@@ -1,17 +1,11 @@
 import type { Node } from 'kubernetes-types/core/v1.d.ts';
 import type { Typed } from '../../../apimachinery/meta.ts';
 import { isConflict } from '../../../apimachinery/status.ts';
-import {
-  type EventRecorder,
-  isFailure,
-  resources,
-  type SharedInformer,
-  type Workqueue,
-} from '../../../client-go/index.ts';
+import { isFailure, resources } from '../../../client-go/index.ts';
 import { type CloudInstance, isCloudError } from '../../../contracts/cloud.ts';
 import { cloudLabels } from '../../../contracts/cloud-labels.ts';
 import type { Process } from '../../../engine/index.ts';
-import type { CloudControllerContext } from '../context.ts';
+import { CloudController, type CloudControllerContext } from '../context.ts';
 
 const UNINITIALIZED = 'node.cloudprovider.kubernetes.io/uninitialized';
 const WORKERS = 1;
@@ -24,17 +18,13 @@ const isUninitialized = ({ spec }: Typed<Node>): boolean =>
  * v1.32 cloud-provider controllers/node/node_controller.go. Differs: a node's addresses come from the kubelet's
  * `--node-ip` and are never refreshed.
  */
-export class CloudNodeController {
-  private readonly nodes: SharedInformer<Typed<Node>>;
-  private readonly queue: Workqueue;
-  private readonly recorder: EventRecorder;
-  private readonly context: CloudControllerContext;
+export class CloudNodeController extends CloudController {
+  private readonly nodes = this.context.informers.informer(resources.nodes);
+  private readonly queue = this.context.queue('Nodes');
+  private readonly recorder = this.context.recorder('cloud-node-controller');
 
   constructor(context: CloudControllerContext) {
-    this.context = context;
-    this.nodes = context.informers.informer(resources.nodes);
-    this.queue = context.queue('Nodes');
-    this.recorder = context.recorder('cloud-node-controller');
+    super(context);
     const seen = (node: Typed<Node>): void => {
       if (isUninitialized(node)) this.queue.add(node.metadata.name!);
     };

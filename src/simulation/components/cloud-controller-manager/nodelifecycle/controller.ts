@@ -1,10 +1,10 @@
 import type { Node } from 'kubernetes-types/core/v1.d.ts';
 import type { Typed } from '../../../apimachinery/meta.ts';
-import { type EventRecorder, isFailure, resources, type SharedInformer } from '../../../client-go/index.ts';
+import { isFailure, resources } from '../../../client-go/index.ts';
 import { type CloudInstance, isCloudError } from '../../../contracts/cloud.ts';
 import type { Process } from '../../../engine/index.ts';
 import { isNodeReady } from '../../../kinds/core/node/conditions.ts';
-import type { CloudControllerContext } from '../context.ts';
+import { CloudController } from '../context.ts';
 
 /** --node-monitor-period. */
 const PERIOD_US = 5_000_000;
@@ -19,16 +19,9 @@ const hasShutdownTaint = ({ spec }: Typed<Node>): boolean =>
  * if its machine is shut down. Source: kubernetes v1.32 cloud-provider
  * controllers/nodelifecycle/node_lifecycle_controller.go, MonitorNodes.
  */
-export class CloudNodeLifecycleController {
-  private readonly nodes: SharedInformer<Typed<Node>>;
-  private readonly recorder: EventRecorder;
-  private readonly context: CloudControllerContext;
-
-  constructor(context: CloudControllerContext) {
-    this.context = context;
-    this.nodes = context.informers.informer(resources.nodes);
-    this.recorder = context.recorder('cloud-node-lifecycle-controller');
-  }
+export class CloudNodeLifecycleController extends CloudController {
+  private readonly nodes = this.context.informers.informer(resources.nodes);
+  private readonly recorder = this.context.recorder('cloud-node-lifecycle-controller');
 
   start(): void {
     this.context.self.spawn(this.monitor(), 0);

@@ -3,11 +3,11 @@ import { isInCidr } from '../../../apimachinery/cidr.ts';
 import { goDuration } from '../../../apimachinery/go-format.ts';
 import type { Typed } from '../../../apimachinery/meta.ts';
 import { formatTime } from '../../../apimachinery/time.ts';
-import { type EventRecorder, isFailure, resources, type SharedInformer } from '../../../client-go/index.ts';
+import { isFailure, resources } from '../../../client-go/index.ts';
 import { type CloudRoute, isCloudError } from '../../../contracts/cloud.ts';
 import { type Process, runAll } from '../../../engine/index.ts';
 import { nodeCondition } from '../../../kinds/core/node/conditions.ts';
-import type { CloudControllerContext } from '../context.ts';
+import { CloudController } from '../context.ts';
 
 type NodeObject = Typed<Node>;
 
@@ -19,16 +19,9 @@ const PERIOD_US = 10_000_000;
  * Source: kubernetes v1.32 cloud-provider controllers/route/route_controller.go. Differs: each node has a single IPv4
  * pod CIDR.
  */
-export class RouteController {
-  private readonly nodes: SharedInformer<NodeObject>;
-  private readonly recorder: EventRecorder;
-  private readonly context: CloudControllerContext;
-
-  constructor(context: CloudControllerContext) {
-    this.context = context;
-    this.nodes = context.informers.informer(resources.nodes);
-    this.recorder = context.recorder('route_controller');
-  }
+export class RouteController extends CloudController {
+  private readonly nodes = this.context.informers.informer(resources.nodes);
+  private readonly recorder = this.context.recorder('route_controller');
 
   start(): void {
     this.context.self.spawn(this.run(), 0);

@@ -1,17 +1,11 @@
-import type { LoadBalancerIngress, Node } from 'kubernetes-types/core/v1.d.ts';
+import type { LoadBalancerIngress } from 'kubernetes-types/core/v1.d.ts';
 import { deepEqual } from '../../../apimachinery/equality.ts';
-import { objectKey, type Typed } from '../../../apimachinery/meta.ts';
+import { objectKey } from '../../../apimachinery/meta.ts';
 import { isNotFound } from '../../../apimachinery/status.ts';
-import {
-  type EventRecorder,
-  isFailure,
-  resources,
-  type SharedInformer,
-  type Workqueue,
-} from '../../../client-go/index.ts';
+import { isFailure, resources } from '../../../client-go/index.ts';
 import { isCloudError } from '../../../contracts/cloud.ts';
 import type { Process } from '../../../engine/index.ts';
-import type { CloudControllerContext } from '../context.ts';
+import { CloudController, type CloudControllerContext } from '../context.ts';
 import {
   changeOf,
   finalizersOf,
@@ -32,25 +26,18 @@ const NODES = 'nodes';
  * cloud-provider controllers/service/controller.go. Differs: there is no periodic resync. If you remove a Service's
  * finalizer by hand, its load balancer is left behind.
  */
-export class ServiceController {
-  private readonly services: SharedInformer<ServiceObject>;
-  private readonly nodes: SharedInformer<Typed<Node>>;
-  private readonly queue: Workqueue;
-  private readonly nodeQueue: Workqueue;
-  private readonly recorder: EventRecorder;
-  private readonly balancers: LoadBalancers;
+export class ServiceController extends CloudController {
+  private readonly services = this.context.informers.informer(resources.services);
+  private readonly nodes = this.context.informers.informer(resources.nodes);
+  private readonly queue = this.context.queue('service', RETRY);
+  private readonly nodeQueue = this.context.queue('node', RETRY);
+  private readonly recorder = this.context.recorder('service-controller');
+  private readonly balancers = new LoadBalancers(this.context.cloud);
   /** The backend nodes of each load balancer, by Service. */
   private readonly targets = new Map<string, string>();
-  private readonly context: CloudControllerContext;
 
   constructor(context: CloudControllerContext) {
-    this.context = context;
-    this.balancers = new LoadBalancers(context.cloud);
-    this.services = context.informers.informer(resources.services);
-    this.nodes = context.informers.informer(resources.nodes);
-    this.queue = context.queue('service', RETRY);
-    this.nodeQueue = context.queue('node', RETRY);
-    this.recorder = context.recorder('service-controller');
+    super(context);
     this.services.addHandler({
       onAdd: (service) => {
         if (wantsLoadBalancer(service) || needsCleanup(service)) this.queue.add(objectKey(service));

@@ -10,7 +10,7 @@ import type { ApiServer } from '../server.ts';
 import { apiGroup, apiGroupDiscoveryList, apiGroupList, apiResourceList, apiVersions } from './documents.ts';
 import { health, text } from './health.ts';
 import { openApiModule } from './lazy.ts';
-import { serverMetrics } from './metrics.ts';
+import { apiFeaturesModule } from '../lazy.ts';
 import { aggregatedResources, laterResources } from './unmodelled.ts';
 import { servedGroups, type ServedGroup, type ServedVersion } from './resources.ts';
 import { serverVersion } from './version.ts';
@@ -78,7 +78,7 @@ export class Discovery {
       case 'readyz':
         return yield* health(parts, String(search ?? ''), () => this.checkEtcd());
       case 'metrics':
-        return parts.length === 1 ? serverMetrics(this.server) : missing();
+        return parts.length === 1 ? (yield* apiFeaturesModule.load()).serverMetrics(this.server) : missing();
       case undefined:
         return json({ paths: this.paths() });
       default:

@@ -1,14 +1,8 @@
 import { canonicalJson } from '../../../apimachinery/equality.ts';
 import { applyConflict } from '../../../apimachinery/managed-fields/conflict.ts';
 import { type Managed, type Manager, nobody } from '../../../apimachinery/managed-fields/managers.ts';
-import {
-  type Applied,
-  apply,
-  type Conflict,
-  isConflicts,
-  type Rules,
-  update,
-} from '../../../apimachinery/managed-fields/updater.ts';
+import { type Applied, apply, type Conflict, isConflicts } from '../../../apimachinery/managed-fields/apply.ts';
+import { type Rules, update } from '../../../apimachinery/managed-fields/updater.ts';
 import { errorText, schemaErrors } from '../../../apimachinery/managed-fields/validate.ts';
 import type { KubeObject } from '../../../apimachinery/meta.ts';
 import { badRequest, failure, type Status } from '../../../apimachinery/status.ts';

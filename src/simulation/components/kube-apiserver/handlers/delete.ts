@@ -4,7 +4,7 @@ import { forbidden, isNotFound, isStatusFailure, type Status, success } from '..
 import type { Process } from '../../../engine/index.ts';
 import { systemPriorities } from '../../../kinds/scheduling/priority-class.ts';
 import { admissionRequest } from '../admission-request.ts';
-import { deleteDefinition } from '../apiextensions/delete-definition.ts';
+import { apiFeaturesModule } from '../lazy.ts';
 import { restoreService } from '../bootstrap.ts';
 import { freshEnough } from '../freshness.ts';
 import { type Deletion, deleteObject } from '../registry/delete.ts';
@@ -73,7 +73,7 @@ function* admittedDeletion(server: ApiServer, scope: Scope, options: ApiQuery): 
     case '/namespaces':
       return yield* deleteNamespace(server, scope, options);
     case 'apiextensions.k8s.io/customresourcedefinitions':
-      return yield* deleteDefinition(server, scope, options);
+      return yield* (yield* apiFeaturesModule.load()).deleteDefinition(server, scope, options);
     case '/services':
       if (scope.namespace === 'default' && scope.name === 'kubernetes') server.self.spawn(restoreService(server));
       return yield* deleteObject(server, scope, options);

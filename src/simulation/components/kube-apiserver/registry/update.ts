@@ -161,7 +161,7 @@ function prepare(
   if (rules === 'none') return made;
   const { kind } = scope.resource;
   const { strategy } = kind;
-  const part = strategy.parts?.[scope.subresource] ?? strategy;
+  const part = strategy.parts?.[scope.subresource]?.() ?? strategy;
   const next =
     rules === 'object'
       ? part.prepareForUpdate(made, current, server.strategyContext)

@@ -6,7 +6,7 @@ import { isFailure } from '../../../client-go/index.ts';
 import { certificateSigningRequests } from '../../../client-go/resources.ts';
 import type { Process } from '../../../engine/index.ts';
 import { readRequest, type Subject } from '../../../kinds/certificates/certification-request.ts';
-import { type ControllerContext, type SyncResult, Controller } from '../context.ts';
+import type { ControllerContext, SyncResult } from '../context.ts';
 import { textOf } from '../failures.ts';
 import { conditionOf, type Csr, KUBELET_CLIENT, KUBELET_SERVING } from './requests.ts';
 
@@ -23,57 +23,45 @@ const YEAR_SECONDS = 365 * 24 * 3_600;
  * Source: kubernetes v1.32 pkg/controller/certificates/signer/signer.go.
  * Differs: a certificate is readable text that names its subject. It has no key and no signature.
  */
-export class CsrSigner extends Controller {
-  private readonly requests = this.context.informer(certificateSigningRequests);
-  private readonly queue = this.context.queue('csrsigning');
-
-  constructor(context: ControllerContext) {
-    super(context);
-    this.requests.addHandler({ onWrite: (csr) => this.queue.add(csr.metadata.name!) });
-    context.work(this.queue, 5, (key) => this.sync(key));
-  }
-
-  private *sync(name: string): Process<SyncResult> {
-    const csr = this.requests.get('', name);
-    if (
-      !csr ||
-      csr.status?.certificate ||
-      !conditionOf(csr, 'Approved') ||
-      conditionOf(csr, 'Denied') ||
-      conditionOf(csr, 'Failed') ||
-      !signers.has(csr.spec.signerName)
-    )
-      return undefined;
-    const subject = readRequest(csr.spec.request);
-    if (typeof subject === 'string') return undefined;
-    const problem = problemOf(csr, subject);
-    const status =
-      problem === undefined
-        ? { ...csr.status, certificate: encodeBase64(this.certificateFor(csr, subject)) }
-        : {
-            ...csr.status,
-            conditions: [
-              ...(csr.status?.conditions ?? []),
-              { type: 'Failed', status: 'True', reason: 'SignerValidationFailure', message: problem },
-            ],
-          };
-    const reply = yield* this.context.client.resource(certificateSigningRequests).updateStatus({ ...csr, status });
-    if (isFailure(reply)) return isNotFound(reply) || isConflict(reply) ? undefined : textOf(reply);
-    this.context.why(
-      problem === undefined ? 'certificate.signed' : 'certificate.refused',
-      `certificatesigningrequests/${name}`,
-      { name, subject: subject.commonName, problem: problem ?? '' },
-    );
+export function* signRequest(context: ControllerContext, csr: Csr): Process<SyncResult> {
+  if (
+    csr.status?.certificate ||
+    !conditionOf(csr, 'Approved') ||
+    conditionOf(csr, 'Denied') ||
+    conditionOf(csr, 'Failed') ||
+    !signers.has(csr.spec.signerName)
+  )
     return undefined;
-  }
+  const subject = readRequest(csr.spec.request);
+  if (typeof subject === 'string') return undefined;
+  const name = csr.metadata.name!;
+  const problem = problemOf(csr, subject);
+  const status =
+    problem === undefined
+      ? { ...csr.status, certificate: encodeBase64(certificateFor(context, csr, subject)) }
+      : {
+          ...csr.status,
+          conditions: [
+            ...(csr.status?.conditions ?? []),
+            { type: 'Failed', status: 'True', reason: 'SignerValidationFailure', message: problem },
+          ],
+        };
+  const reply = yield* context.client.resource(certificateSigningRequests).updateStatus({ ...csr, status });
+  if (isFailure(reply)) return isNotFound(reply) || isConflict(reply) ? undefined : textOf(reply);
+  context.why(
+    problem === undefined ? 'certificate.signed' : 'certificate.refused',
+    `certificatesigningrequests/${name}`,
+    { name, subject: subject.commonName, problem: problem ?? '' },
+  );
+  return undefined;
+}
 
-  private certificateFor({ spec }: Csr, { commonName, organizations }: Subject): string {
-    const { nowUs } = this.context;
-    const life = Math.min(spec.expirationSeconds ?? YEAR_SECONDS, YEAR_SECONDS);
-    const serial = sha256Hex(`${spec.request}${nowUs}`).slice(0, 32);
-    const words = `simulated certificate\nserial: ${serial}\nissuer: CN=kubernetes\nsubject: ${[...organizations.map((one) => `O=${one}`), `CN=${commonName}`].join(', ')}\nnot before: ${formatTime(nowUs)}\nnot after: ${formatTime(nowUs + life * 1_000_000)}\nusages: ${(spec.usages ?? []).join(', ')}\n`;
-    return pemOf('CERTIFICATE', words);
-  }
+function certificateFor(context: ControllerContext, { spec }: Csr, { commonName, organizations }: Subject): string {
+  const { nowUs } = context;
+  const life = Math.min(spec.expirationSeconds ?? YEAR_SECONDS, YEAR_SECONDS);
+  const serial = sha256Hex(`${spec.request}${nowUs}`).slice(0, 32);
+  const words = `simulated certificate\nserial: ${serial}\nissuer: CN=kubernetes\nsubject: ${[...organizations.map((one) => `O=${one}`), `CN=${commonName}`].join(', ')}\nnot before: ${formatTime(nowUs)}\nnot after: ${formatTime(nowUs + life * 1_000_000)}\nusages: ${(spec.usages ?? []).join(', ')}\n`;
+  return pemOf('CERTIFICATE', words);
 }
 
 /**

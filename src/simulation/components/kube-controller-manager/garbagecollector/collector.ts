@@ -43,16 +43,11 @@ export class Collector {
   private readonly client: Client;
   private readonly graph: OwnerGraph;
   private readonly again: (node: GraphNode) => void;
-  private readonly customKind: (group: string, kind: string) => CustomKind | undefined;
+  private readonly custom: ReadonlyMap<string, CustomKind>;
 
-  constructor(
-    client: Client,
-    graph: OwnerGraph,
-    again: (node: GraphNode) => void,
-    customKind: (group: string, kind: string) => CustomKind | undefined = () => undefined,
-  ) {
+  constructor(client: Client, graph: OwnerGraph, again: (node: GraphNode) => void, custom: Collector['custom']) {
     this.client = client;
-    this.customKind = customKind;
+    this.custom = custom;
     this.graph = graph;
     this.again = again;
   }
@@ -188,7 +183,7 @@ export class Collector {
   }
 
   private *patch(identity: Identity, patch: OwnershipPatch): Process<Status | undefined> {
-    const custom = this.customKind(identity.group, identity.kind) !== undefined;
+    const custom = this.custom.get(`${identity.group}/${identity.kind}`) !== undefined;
     const whole = custom ? yield* this.wholeList(identity, patch) : patch;
     if (isFailure(whole)) return whole;
     const type = custom ? 'application/merge-patch+json' : 'application/strategic-merge-patch+json';
@@ -224,7 +219,7 @@ export class Collector {
   }
 
   private door({ group, kind }: Identity): ResourceClient<KubeObject> | undefined {
-    const found = kindByKind(group, kind) ?? this.customKind(group, kind);
+    const found = kindByKind(group, kind) ?? this.custom.get(`${group}/${kind}`);
     return (
       found &&
       this.client.resource<KubeObject>({

@@ -3,7 +3,8 @@ import type { Process } from '../../../engine/index.ts';
 import { kindByKind, kinds } from '../../../kinds/registry.ts';
 import { type ControllerContext, type SyncResult, Controller } from '../context.ts';
 import { type CustomKind, discoverCustomKinds } from '../custom-kinds.ts';
-import { Collector, type Collected } from './collector.ts';
+import { controllersModule } from '../lazy.ts';
+import type { Collected } from './collector.ts';
 import { type GraphNode, OwnerGraph, sameOwnership } from './graph.ts';
 
 const WORKERS = 20;
@@ -22,23 +23,19 @@ const IGNORED = new Set(['events']);
  */
 export class GarbageCollector extends Controller {
   private readonly graph: OwnerGraph;
-  private readonly collector: Collector;
   /** By group and kind. */
   private readonly custom = new Map<string, CustomKind>();
   private readonly deleteQueue = this.context.queue('garbage_collector_attempt_to_delete');
   private readonly orphanQueue = this.context.queue('garbage_collector_attempt_to_orphan');
+  private readonly look = (node: GraphNode): void => this.deleteQueue.add(node.identity.uid);
 
   constructor(context: ControllerContext) {
     super(context);
-    const look = (node: GraphNode): void => this.deleteQueue.add(node.identity.uid);
-    this.graph = new OwnerGraph({ delete: look, orphan: (node) => this.orphanQueue.add(node.identity.uid) });
-    this.collector = new Collector(context.client, this.graph, look, (group, kind) =>
-      this.custom.get(`${group}/${kind}`),
-    );
+    this.graph = new OwnerGraph({ delete: this.look, orphan: (node) => this.orphanQueue.add(node.identity.uid) });
     for (const kind of kinds) if (!IGNORED.has(kind.resource)) this.follow(kind);
     context.every(RESYNC_US, () => this.discover());
-    context.work(this.deleteQueue, WORKERS, (uid) => this.sync(uid, (node) => this.collector.attemptToDelete(node)));
-    context.work(this.orphanQueue, WORKERS, (uid) => this.sync(uid, (node) => this.collector.orphanDependents(node)));
+    context.work(this.deleteQueue, WORKERS, (uid) => this.sync(uid, 'attemptToDelete'));
+    context.work(this.orphanQueue, WORKERS, (uid) => this.sync(uid, 'orphanDependents'));
   }
 
   /** Starts monitoring newly discovered custom kinds. Source: garbagecollector.go, Sync. */
@@ -78,10 +75,11 @@ export class GarbageCollector extends Controller {
     this.graph.observe(object, old.metadata.uid === object.metadata.uid ? old : undefined);
   }
 
-  private *sync(uid: string, act: (node: GraphNode) => Process<Collected>): Process<SyncResult> {
+  private *sync(uid: string, act: 'attemptToDelete' | 'orphanDependents'): Process<SyncResult> {
     const node = this.graph.get(uid);
     if (!node) return undefined;
-    const collected = yield* act(node);
+    const { Collector } = yield* controllersModule.load();
+    const collected = yield* new Collector(this.context.client, this.graph, this.look, this.custom)[act](node);
     if (collected.error !== undefined) return collected.error;
     if (collected.done === 'gone') this.graph.remove(uid);
     // The owner exists but the informer hasn't reported it yet, so retry once the watch catches up.

@@ -5,7 +5,7 @@ import type { Process } from '../../../engine/index.ts';
 import { effectiveLimit, podLevelResources } from '../../../kinds/core/pod/pod-level-resources.ts';
 import { podQosClass } from '../../../kinds/core/pod/qos.ts';
 import { podCeiling } from '../../../kinds/core/pod/requests.ts';
-import { restartsOnResize } from '../../../kinds/core/pod/resize.ts';
+import { restartsOnResize } from '../../../kinds/core/pod/resize-status.ts';
 import { type KubeletContext, podAbout, type PodObject } from '../context.ts';
 import { rpcText } from '../runtime/cri-client.ts';
 import { newestContainer, type RuntimePod } from '../runtime/pod-cache.ts';

@@ -6,17 +6,17 @@ import { kernelOf } from '../../../linux/index.ts';
 import { type KubeletContext, podAbout, type PodObject, podText, KubeletComponent } from '../context.ts';
 import { rpcText } from './cri-client.ts';
 import { containerField } from './fields.ts';
+import type { PodCache } from './pod-cache.ts';
 
 const HTTP_TIMEOUT_US = 30_000_000;
 
 /** Runs lifecycle hooks. Source: kubernetes v1.32 pkg/kubelet/lifecycle/handlers.go. */
 export class HookRunner extends KubeletComponent {
-  /** Returns a pod's IP address, which may not be in its status yet. */
-  private readonly addressOf: (pod: PodObject) => string;
+  private readonly cache: PodCache;
 
-  constructor(context: KubeletContext, addressOf: (pod: PodObject) => string) {
+  constructor(context: KubeletContext, cache: PodCache) {
     super(context);
-    this.addressOf = addressOf;
+    this.cache = cache;
   }
 
   /**
@@ -72,7 +72,8 @@ export class HookRunner extends KubeletComponent {
     );
     const number =
       typeof port === 'number' ? port : (spec?.ports?.find(({ name }) => name === port)?.containerPort ?? 0);
-    const ip = host || this.addressOf(pod);
+    // The pod's IP address may not be in its status yet.
+    const ip = host || this.cache.newest(pod.metadata.uid!).sandbox?.ip || this.context.hostIp;
     const packet = { ip, port: number, protocol: 'HTTP', path } as const;
     const reply = yield* self.engine.network.call<PacketAnswer>(
       self,

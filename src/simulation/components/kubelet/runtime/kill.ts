@@ -2,7 +2,7 @@ import type { Container as ContainerSpec, LifecycleHandler } from 'kubernetes-ty
 import { type Container, isCriError } from '../../../contracts/cri.ts';
 import { Future, type Process } from '../../../engine/index.ts';
 import { type KubeletContext, podAbout, type PodObject, KubeletComponent } from '../context.ts';
-import type { HookRunner } from './hooks.ts';
+import { kubeletFeaturesModule } from '../lazy.ts';
 import { containerField } from './fields.ts';
 import type { PodCache, RuntimePod } from './pod-cache.ts';
 import { isSidecar } from './restart.ts';
@@ -12,12 +12,10 @@ const MINIMUM_GRACE_SECONDS = 2;
 
 /** Stops containers and pods. Source: kubernetes v1.32 pkg/kubelet/kuberuntime/kuberuntime_container.go, killContainer. */
 export class Killer extends KubeletComponent {
-  private readonly hooks: HookRunner;
   private readonly cache: PodCache;
 
-  constructor(context: KubeletContext, hooks: HookRunner, cache: PodCache) {
+  constructor(context: KubeletContext, cache: PodCache) {
     super(context);
-    this.hooks = hooks;
     this.cache = cache;
   }
 
@@ -48,7 +46,10 @@ export class Killer extends KubeletComponent {
     });
     let left = graceSeconds;
     const hook = spec?.lifecycle?.preStop as LifecycleHandler | undefined;
-    if (hook && left > 0) left -= yield* this.hooks.preStop(pod, container, hook, left);
+    if (hook && left > 0) {
+      const { HookRunner } = yield* kubeletFeaturesModule.load();
+      left -= yield* new HookRunner(this.context, this.cache).preStop(pod, container, hook, left);
+    }
     if (turn && left > 0) left -= yield* this.waitForTurn(turn, left);
     if (left < MINIMUM_GRACE_SECONDS) left = MINIMUM_GRACE_SECONDS;
     const timeoutUs = (left + 120) * 1_000_000;

@@ -13,7 +13,7 @@ import type { ConfigSource } from '../config-source.ts';
 import { Environment } from './environment.ts';
 import { containerField } from './fields.ts';
 import { PodGarbage } from './garbage.ts';
-import { HookRunner } from './hooks.ts';
+import { kubeletFeaturesModule } from '../lazy.ts';
 import { Killer } from './kill.ts';
 import { newestContainer, type PodCache, type RuntimePod } from './pod-cache.ts';
 import { podNames } from './pod-names.ts';
@@ -45,7 +45,6 @@ export class RuntimeManager extends KubeletComponent {
   readonly killer: Killer;
   readonly garbage: PodGarbage;
   readonly backoff: Backoff;
-  private readonly hooks: HookRunner;
   private readonly environment: Environment;
   private readonly attempts: Attempts;
   private readonly cache: PodCache;
@@ -64,8 +63,7 @@ export class RuntimeManager extends KubeletComponent {
     super(context);
     this.cache = cache;
     this.probes = probes;
-    this.hooks = new HookRunner(context, (pod) => cache.newest(pod.metadata.uid!).sandbox?.ip || context.hostIp);
-    this.killer = new Killer(context, this.hooks, cache);
+    this.killer = new Killer(context, cache);
     this.garbage = new PodGarbage(context, cache);
     this.backoff = new Backoff(10_000_000, context.config.maxContainerBackOffUs);
     this.volumes = volumes;
@@ -223,7 +221,8 @@ export class RuntimeManager extends KubeletComponent {
   private *postStart(pod: PodObject, spec: ContainerSpec, container: Container): Process<StartError | undefined> {
     const hook = spec.lifecycle?.postStart;
     if (!hook) return undefined;
-    const error = yield* this.hooks.postStart(pod, container, hook);
+    const { HookRunner } = yield* kubeletFeaturesModule.load();
+    const error = yield* new HookRunner(this.context, this.cache).postStart(pod, container, hook);
     if (error === undefined) return undefined;
     yield* this.killer.container(pod, spec, container, 'FailedPostStartHook', graceOf(pod));
     return { reason: 'PostStartHookError', message: error };

@@ -8,7 +8,7 @@ import { type CsiVolume, isCsiError } from '../../../contracts/csi.ts';
 import { isNetworkFailure, type Process } from '../../../engine/index.ts';
 import { type KubeletContext, podAbout, type PodObject, KubeletComponent } from '../context.ts';
 import type { CsiPlugins } from './csi-plugins.ts';
-import { nfsModule } from './lazy.ts';
+import { mountNfs } from './nfs.ts';
 import { machineDirectory, type VolumeFiles } from './machine-directories.ts';
 import { OperationBackoff } from './operation-backoff.ts';
 import { applyFsGroup } from './ownership.ts';
@@ -63,8 +63,13 @@ export class ClaimVolumes extends KubeletComponent {
    * Mounts the volumes that aren't in `files` yet, while `isWanted` holds. Returns undefined once all are mounted or no
    * longer needed.
    */
-  *mount(pod: PodObject, files: Map<string, VolumeFiles>, isWanted: () => boolean): Process<MountFailure | undefined> {
-    const missing = (pod.spec!.volumes ?? []).filter((volume) => isClaim(volume) && !files.has(volume.name));
+  *mount(
+    pod: PodObject,
+    claims: readonly Volume[],
+    files: Map<string, VolumeFiles>,
+    isWanted: () => boolean,
+  ): Process<MountFailure | undefined> {
+    const missing = claims.filter(({ name }) => !files.has(name));
     if (missing.length === 0) return undefined;
     const untilUs = this.context.nowUs + WAIT_US;
     const wanted: Wanted[] = [];
@@ -180,7 +185,6 @@ export class ClaimVolumes extends KubeletComponent {
     const { csi, hostPath, local, nfs } = spec!;
     if (nfs && !this.context.self.engine.leniency.mountsNfsLocally) {
       const isMounted = (): boolean => this.mounted.has(pod.metadata.uid!);
-      const { mountNfs } = yield* nfsModule.load();
       return yield* mountNfs(this.context, { pod, name: metadata.name!, source: nfs, isMounted });
     }
     if (!csi) return machineDirectory(this.context.self.machine, hostPath?.path ?? local?.path ?? metadata.name!);
@@ -197,9 +201,6 @@ function takesFsGroup(pod: PodObject, { name, volume }: Wanted, { device }: Volu
   if (pod.spec!.volumes!.find((one) => one.name === name)?.persistentVolumeClaim?.readOnly) return false;
   return volume.spec!.local !== undefined || device?.name.startsWith('/dev/') === true;
 }
-
-export const isClaim = (volume: Volume): boolean =>
-  volume.persistentVolumeClaim !== undefined || volume.ephemeral !== undefined;
 
 /** Source: kubernetes v1.32 pkg/kubelet/volumemanager/volume_manager.go, WaitForAttachAndMount. */
 function waitText(unmounted: readonly string[], unknown: string, error: string): string {

@@ -18,12 +18,12 @@ import { type KubeletContext, podAbout, type PodObject, KubeletComponent } from 
 import { fieldValue, resourceValue } from '../runtime/field-ref.ts';
 import { AccountVolumes, isAccountVolume } from './account-volume.ts';
 import { Subdirectory } from '../../../linux/index.ts';
-import { ClaimVolumes, isClaim, type MountFailure } from './claim-volumes.ts';
+import type { ClaimVolumes, MountFailure } from './claim-volumes.ts';
 import { canChange, ConfigWatches } from './config-watches.ts';
 import { CsiPlugins } from './csi-plugins.ts';
 import { EmptyDirectory, emptyDirectory } from './empty-dir.ts';
 import { hostPathFiles } from './host-path.ts';
-import { nfsModule } from './lazy.ts';
+import { kubeletFeaturesModule } from '../lazy.ts';
 import type { VolumeFiles } from './machine-directories.ts';
 import { ACCOUNT_ORIGIN, prepareSubPath, writtenOrigin } from './ownership.ts';
 import { VolumeUsage, type VolumeUse } from './usage.ts';
@@ -51,14 +51,15 @@ export class VolumeManager extends KubeletComponent {
   private readonly pods: Map<string, Map<string, VolumeFiles>>;
   private readonly configs: ConfigSource;
   private readonly accounts: AccountVolumes;
-  private readonly claims: ClaimVolumes;
+  private claims: ClaimVolumes | undefined;
+  private readonly nodes: SharedInformer<Typed<Node>>;
   private readonly measured: VolumeUsage;
   readonly watches: ConfigWatches;
   private readonly plugins = new CsiPlugins(this.context);
 
   constructor(context: KubeletContext, configs: ConfigSource, nodes: SharedInformer<Typed<Node>>) {
     super(context);
-    this.claims = new ClaimVolumes(context, nodes, this.plugins);
+    this.nodes = nodes;
     this.configs = configs;
     this.watches = new ConfigWatches(context);
     this.measured = new VolumeUsage(context);
@@ -78,7 +79,7 @@ export class VolumeManager extends KubeletComponent {
 
   /** The attachable volumes that pods here use or wait for, as the node's status names them. */
   inUse(): readonly string[] {
-    return this.claims.inUse();
+    return this.claims?.inUse() ?? [];
   }
 
   /**
@@ -105,7 +106,9 @@ export class VolumeManager extends KubeletComponent {
     if (problems.length === 0) this.watches.follow(pod);
     if (!volumes.some(isClaim)) return problems;
     if (!mounted) this.pods.set(pod.metadata.uid!, (mounted = new Map<string, VolumeFiles>()));
-    const failure = yield* this.claims.mount(pod, mounted, isWanted);
+    const { ClaimVolumes } = yield* kubeletFeaturesModule.load();
+    this.claims ??= new ClaimVolumes(this.context, this.nodes, this.plugins);
+    const failure = yield* this.claims.mount(pod, volumes.filter(isClaim), mounted, isWanted);
     return failure === undefined ? problems : [...problems, failure];
   }
 
@@ -171,7 +174,7 @@ export class VolumeManager extends KubeletComponent {
     this.measured.forget(uid);
     this.accounts.forget(uid);
     this.watches.forget(uid);
-    this.claims.unmount(uid);
+    this.claims?.unmount(uid);
   }
 
   /** Rewrites the volumes whose source changed. Containers with a subPath mount keep the old contents. */
@@ -207,7 +210,7 @@ export class VolumeManager extends KubeletComponent {
 
   private *nfs(pod: PodObject, { name, nfs }: Volume): Process<VolumeFiles | string> {
     const isMounted = (): boolean => this.pods.has(pod.metadata.uid!);
-    return yield* (yield* nfsModule.load()).mountNfs(this.context, { pod, name, source: nfs!, isMounted });
+    return yield* (yield* kubeletFeaturesModule.load()).mountNfs(this.context, { pod, name, source: nfs!, isMounted });
   }
 
   private hostPath(volume: string, source: HostPathVolumeSource): VolumeFiles | MountProblem {
@@ -303,3 +306,6 @@ function copyOf(files: VolumeFiles, path: string): VolumeFiles {
   for (const [name, text] of files) if (name.startsWith(`${path}/`)) part.set(name.slice(path.length + 1), text);
   return part;
 }
+
+const isClaim = (volume: Volume): boolean =>
+  volume.persistentVolumeClaim !== undefined || volume.ephemeral !== undefined;

@@ -10,12 +10,10 @@ import { withMatchedLabels } from './match-label-keys.ts';
 import { isTerminal } from './phase.ts';
 import { podPrinter } from './printer.ts';
 import { podQosClass } from './qos.ts';
-import { resize } from './resize.ts';
 import { validatePodStatus } from './validate-status.ts';
 import { validatePod } from './validation.ts';
-import { ephemeralContainers } from './ephemeral-containers.ts';
 import { podNameWarnings, podWarnings } from './warnings.ts';
-import { deferred } from '../../lazy.ts';
+import { deferred, rareValidationModule } from '../../lazy.ts';
 
 /** Source: kubernetes v1.32 pkg/registry/core/pod/strategy.go. */
 export const podKind = declareKind<Typed<Pod>>({
@@ -55,7 +53,10 @@ export const podKind = declareKind<Typed<Pod>>({
     prepareForStatusUpdate,
     validateStatusUpdate: validatePodStatus,
     checkGracefulDelete,
-    parts: { ephemeralcontainers: ephemeralContainers, resize },
+    parts: {
+      ephemeralcontainers: () => rareValidationModule.get().ephemeralContainers,
+      resize: () => rareValidationModule.get().resize,
+    },
     selectableFields: podFields,
   },
   printer: podPrinter,

@@ -74,3 +74,6 @@ function combined({ spec, status }: Pod, combine: Combine): PodSpec {
   );
   return changeField(result, 'initContainers', each(status?.initContainerStatuses));
 }
+
+export const restartsOnResize = ({ resizePolicy }: Container, resource: string): boolean =>
+  resizePolicy?.find(({ resourceName }) => resourceName === resource)?.restartPolicy === 'RestartContainer';

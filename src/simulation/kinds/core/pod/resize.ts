@@ -11,6 +11,7 @@ import type { NewerPodSpec } from './newer-fields.ts';
 import { podLevelResources } from './pod-level-resources.ts';
 import { podQosClass } from './qos.ts';
 import { validateMetadataAndSpecOfPod } from './validation.ts';
+import { restartsOnResize } from './resize-status.ts';
 
 const at = path('spec');
 const lists = ['containers', 'initContainers'] as const;
@@ -114,9 +115,6 @@ function validateMemoryLimit(now: Container, old: Container, place: Path): Field
   const detail = `memory limits cannot be ${change} unless resizePolicy is RestartContainer`;
   return [forbidden(place.child('limits').key('memory'), detail)];
 }
-
-export const restartsOnResize = ({ resizePolicy }: Container, resource: string): boolean =>
-  resizePolicy?.find(({ resourceName }) => resourceName === resource)?.restartPolicy === 'RestartContainer';
 
 /** Returns everything except the amounts of CPU and memory. */
 function fixedPart(resources: ResourceRequirements | undefined): unknown[] {

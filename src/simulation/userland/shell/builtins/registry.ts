@@ -7,6 +7,7 @@ import { jobs, kill, trap, wait } from './jobs.ts';
 import { getopts, read, readLinesInto } from './read.ts';
 import { shopt, ulimit, umask } from './settings.ts';
 import { declare, exportNames, letNumbers, readonlyNames, set, shift, unset } from './variables.ts';
+import { instant } from '../../tools/call.ts';
 
 /** An invocation of a builtin, which is a command that runs inside the shell so that it can change its state. */
 export interface BuiltinCall {
@@ -21,13 +22,7 @@ export interface BuiltinCall {
 
 export type Builtin = (call: BuiltinCall) => Process<number>;
 
-/** Wraps a builtin that takes no virtual time and runs no other commands. */
-const instant = (run: (call: BuiltinCall) => number): Builtin =>
-  function* (call) {
-    return run(call);
-  };
-
-const nothing = instant(() => 0);
+const nothing: Builtin = instant(() => 0);
 
 export const builtins: ReadonlyMap<string, Builtin> = new Map([
   ['.', source],

@@ -2,6 +2,7 @@ import type { Subject } from 'kubernetes-types/rbac/v1.d.ts';
 import { deepEqual } from '../../../../apimachinery/equality.ts';
 import type { KubeObject } from '../../../../apimachinery/meta.ts';
 import { type Rule, uncovered } from '../../../../kinds/rbac/policy-comparator.ts';
+import { goList } from '../../describe/go-values.ts';
 
 /** A rule or a subject, and how Go prints it. */
 export interface Listed {
@@ -87,10 +88,8 @@ function combined(wanted: KubeObject, found: KubeObject): object {
 const sameSubject = (a: Subject, b: Subject): boolean =>
   a.kind === b.kind && a.name === b.name && (a.namespace ?? '') === (b.namespace ?? '');
 
-const bracket = (list: readonly string[] | undefined): string => `[${(list ?? []).join(' ')}]`;
-
 const listedRule = ({ verbs, apiGroups, resources, resourceNames, nonResourceURLs }: Rule): Listed => ({
-  text: `{Verbs:${bracket(verbs)} APIGroups:${bracket(apiGroups)} Resources:${bracket(resources)} ResourceNames:${bracket(resourceNames)} NonResourceURLs:${bracket(nonResourceURLs)}}`,
+  text: `{Verbs:${goList(verbs)} APIGroups:${goList(apiGroups)} Resources:${goList(resources)} ResourceNames:${goList(resourceNames)} NonResourceURLs:${goList(nonResourceURLs)}}`,
 });
 
 const listedSubject = ({ kind, apiGroup = '', name, namespace = '' }: Subject): Listed => ({

@@ -7,6 +7,7 @@ import { failWith } from '../../errors.ts';
 import { jsonInOrder } from '../../printers/json.ts';
 import { printerFor } from '../../printers/printer.ts';
 import { alignTabs, tableTabs } from '../../tabwriter.ts';
+import { goList } from '../../describe/go-values.ts';
 
 interface UserInfo {
   readonly username?: string;
@@ -49,17 +50,15 @@ function inOrder({ kind, apiVersion, metadata, status }: KubeObject): object {
   return { kind, apiVersion, metadata, status: { userInfo: { username, uid, groups, extra } } };
 }
 
-const bracket = (list: readonly string[]): string => `[${list.join(' ')}]`;
-
 function rowsOf({ username = '', uid = '', groups = [], extra = {} }: UserInfo): string[][] {
   const extras = Object.keys(extra)
     .sort(compareStrings)
-    .map((key) => [`Extra: ${key}`, bracket(extra[key])]);
+    .map((key) => [`Extra: ${key}`, goList(extra[key])]);
   return [
     ['ATTRIBUTE', 'VALUE'],
     ...(username ? [['Username', username]] : []),
     ...(uid ? [['UID', uid]] : []),
-    ...(groups.length > 0 ? [['Groups', bracket(groups)]] : []),
+    ...(groups.length > 0 ? [['Groups', goList(groups)]] : []),
     ...extras,
   ];
 }

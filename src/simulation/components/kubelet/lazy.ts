@@ -1,0 +1,3 @@
+import { LazyModule } from '../../loading/lazy-module.ts';
+
+export const kubeletFeaturesModule = new LazyModule('more kubelet features', () => import('./rare-features.ts'));
