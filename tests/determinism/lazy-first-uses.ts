@@ -129,5 +129,19 @@ export const firstUses: readonly (readonly [
     kubectl('certificate approve a'),
   ],
   ['a deleted Deployment', [controllers], apply(nginxDeployment()), runPod, kubectl('delete deployment --all')],
+  [
+    'a Service without a selector',
+    [controllers],
+    object('v1', 'Service', 'spec: { ports: [{ port: 80 }] }'),
+    object('v1', 'Endpoints', 'subsets: [{ addresses: [{ ip: 192.0.2.1 }], ports: [{ port: 80 }] }]'),
+  ],
+  [
+    'a token Secret',
+    [controllers],
+    apply(`apiVersion: v1
+kind: Secret
+metadata: { name: a, annotations: { kubernetes.io/service-account.name: default } }
+type: kubernetes.io/service-account-token`),
+  ],
   ['an access review', [features, 'more kubectl commands'], kubectl('auth can-i get pods')],
 ];

@@ -1,10 +1,10 @@
 import type { KubeObject } from '../../apimachinery/meta.ts';
 import { badRequest, isStatus, type Status } from '../../apimachinery/status.ts';
-import { decodeCustom } from '../../kinds/apiextensions/decode-custom.ts';
 import { decodeBody } from '../../kinds/schema/decode-body.ts';
 import { isPerson } from './authentication.ts';
 import type { Scope } from './scope.ts';
 import { isMap } from '../../apimachinery/managed-fields/merge-type.ts';
+import { apiFeaturesModule } from './lazy.ts';
 
 /**
  * Decodes a body into a defaulted object of the request's resource and namespace. Bodies from people are checked field
@@ -55,7 +55,7 @@ function checkFields(scope: Scope, object: KubeObject): KubeObject | Status {
   const decoded =
     schema === undefined
       ? decodeBody(scope.resource.kind, object, fieldValidation ?? 'Warn', scope.release)
-      : decodeCustom(scope.resource.kind, schema, object, fieldValidation ?? 'Warn');
+      : apiFeaturesModule.get().decodeCustom(scope.resource.kind, schema, object, fieldValidation ?? 'Warn');
   if (isStatus(decoded)) return decoded;
   if (decoded.warnings.length > 0) scope.warnings = [...scope.warnings, ...decoded.warnings];
   // In Go, metadata isn't a pointer, so it exists even when it's empty.

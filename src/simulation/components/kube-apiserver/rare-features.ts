@@ -1,4 +1,5 @@
 // The entry of `apiFeaturesModule`.
+export { decodeCustom } from '../../kinds/apiextensions/decode-custom.ts';
 export { complaintsAbout, withDefaults } from './admission/limit-constraints.ts';
 export { baselineChecks } from './admission/pod-security/baseline.ts';
 export { restrictedChecks } from './admission/pod-security/restricted.ts';

@@ -8,29 +8,15 @@ import {
   type ScalarType,
 } from '../../apimachinery/managed-fields/merge-type.ts';
 import { mergeTypeOfCustom, objectMetaType } from './merge-types.ts';
-
-/** The part of a CustomResourceDefinition's schema that says how values merge. */
-interface StructuralSchema {
-  readonly type?: string;
-  readonly default?: unknown;
-  readonly items?: StructuralSchema;
-  readonly properties?: Readonly<Record<string, StructuralSchema>>;
-  readonly additionalProperties?: StructuralSchema | boolean;
-  readonly 'x-kubernetes-preserve-unknown-fields'?: boolean;
-  readonly 'x-kubernetes-embedded-resource'?: boolean;
-  readonly 'x-kubernetes-int-or-string'?: boolean;
-  readonly 'x-kubernetes-list-type'?: string;
-  readonly 'x-kubernetes-list-map-keys'?: readonly string[];
-  readonly 'x-kubernetes-map-type'?: string;
-}
+import type { JsonSchema } from '../apiextensions/structural/schema.ts';
 
 /** How objects of a custom kind merge, for Kind.mergeType; `schema` is the `openAPIV3Schema` of its version. */
-export function structuralMergeType(schema: StructuralSchema | undefined): MapType {
+export function structuralMergeType(schema: JsonSchema | undefined): MapType {
   return mergeTypeOfCustom(schema === undefined ? anyType : mergeTypeOf(schema));
 }
 
 /** Source: kube-openapi pkg/schemaconv. */
-function mergeTypeOf(schema: StructuralSchema): MergeType {
+function mergeTypeOf(schema: JsonSchema): MergeType {
   if (schema['x-kubernetes-int-or-string']) return scalar('untyped');
   switch (schema.type) {
     case 'object':
@@ -51,7 +37,7 @@ function mergeTypeOf(schema: StructuralSchema): MergeType {
 
 const scalar = (kind: ScalarType['scalar']): ScalarType => ({ kind: 'scalar', scalar: kind });
 
-function mapType(schema: StructuralSchema): MapType {
+function mapType(schema: JsonSchema): MapType {
   const { properties = {}, additionalProperties: rest } = schema;
   const fields = new Map<string, MergeField>(
     Object.entries(properties).map(([name, property]) => [name, { type: mergeTypeOf(property) }]),
@@ -70,11 +56,7 @@ function mapType(schema: StructuralSchema): MapType {
   };
 }
 
-function itemOf(
-  schema: StructuralSchema,
-  rest: StructuralSchema['additionalProperties'],
-  named: number,
-): MergeType | undefined {
+function itemOf(schema: JsonSchema, rest: JsonSchema['additionalProperties'], named: number): MergeType | undefined {
   if (typeof rest === 'object') return mergeTypeOf(rest);
   return rest === true || schema['x-kubernetes-preserve-unknown-fields'] || named === 0 ? anyType : undefined;
 }
@@ -83,13 +65,13 @@ function listType({
   items,
   'x-kubernetes-list-type': kind,
   'x-kubernetes-list-map-keys': keys = [],
-}: StructuralSchema): ListType {
+}: JsonSchema): ListType {
   const item = items === undefined ? anyType : mergeTypeOf(items);
   const named = kind === 'map' ? [...keys].sort(compareStrings).map((name) => keyOf(name, items)) : undefined;
   return { kind: 'list', atomic: kind !== 'map' && kind !== 'set', item, keys: named };
 }
 
-function keyOf(name: string, items: StructuralSchema | undefined): { name: string; default?: unknown } {
+function keyOf(name: string, items: JsonSchema | undefined): { name: string; default?: unknown } {
   const standard = items?.properties?.[name]?.default;
   return standard === undefined ? { name } : { name, default: standard };
 }

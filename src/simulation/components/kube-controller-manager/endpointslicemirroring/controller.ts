@@ -1,5 +1,4 @@
-import type { Service } from 'kubernetes-types/core/v1.d.ts';
-import { deepEqual } from '../../../apimachinery/equality.ts';
+import type { Endpoints, Service } from 'kubernetes-types/core/v1.d.ts';
 import { objectKey, splitKey, type Typed } from '../../../apimachinery/meta.ts';
 import { isNotFound } from '../../../apimachinery/status.ts';
 import { isFailure, resources, type SharedInformer } from '../../../client-go/index.ts';
@@ -8,18 +7,12 @@ import type { Process } from '../../../engine/index.ts';
 import { type ControllerContext, type SyncResult, Controller } from '../context.ts';
 import type { SliceObject } from '../endpointslice/endpoint.ts';
 import { MANAGED_BY, SERVICE_NAME } from '../endpointslice/slice.ts';
-import { isNamespaceTerminating, textOf } from '../failures.ts';
-import {
-  type EndpointsObject,
-  keyOf,
-  MAX_PER_SUBSET,
-  type Mirror,
-  mirroredSlice,
-  mirrorOf,
-  MIRRORING_CONTROLLER,
-  says,
-} from './mirror.ts';
+import { textOf } from '../failures.ts';
+import { controllersModule } from '../lazy.ts';
 
+export type EndpointsObject = Typed<Endpoints>;
+
+export const MIRRORING_CONTROLLER = 'endpointslicemirroring-controller.k8s.io';
 const WORKERS = 5;
 const MIRROR_INDEX = 'mirrored';
 const SKIP = 'endpointslice.kubernetes.io/skip-mirror';
@@ -34,7 +27,7 @@ export class EndpointSliceMirroringController extends Controller {
   private readonly endpoints = this.context.informer(endpoints) as unknown as SharedInformer<EndpointsObject>;
   private readonly slices = this.context.informer(resources.endpointSlices);
   private readonly queue = this.context.queue('endpoint_slice_mirroring', { baseDelayUs: 1_000_000 });
-  private readonly recorder = this.context.recorder('endpoint-slice-mirroring-controller');
+  readonly recorder = this.context.recorder('endpoint-slice-mirroring-controller');
 
   constructor(context: ControllerContext) {
     super(context);
@@ -78,83 +71,10 @@ export class EndpointSliceMirroringController extends Controller {
     const existing = [...this.slices.store.byIndex(MIRROR_INDEX, key).values()];
     if (!object || !shouldMirror(object) || !service || service.spec?.selector !== undefined)
       return yield* this.remove(existing);
-    const mirror = mirrorOf(object);
-    this.complain(object, mirror);
-    return yield* this.reconcile(object, mirror, existing);
+    return yield* (yield* controllersModule.load()).mirrorEndpoints(this, object, existing);
   }
 
-  private complain(object: EndpointsObject, { invalid, skipped }: Mirror): void {
-    if (invalid > 0)
-      this.recorder.event(
-        object,
-        'Warning',
-        'InvalidIPAddress',
-        `Skipped ${invalid} invalid IP addresses when mirroring to EndpointSlices`,
-      );
-    if (skipped > invalid)
-      this.recorder.event(
-        object,
-        'Warning',
-        'TooManyAddressesToMirror',
-        `A max of ${MAX_PER_SUBSET} addresses can be mirrored to EndpointSlices per Endpoints subset. ${skipped} addresses were skipped`,
-      );
-  }
-
-  /** Maintains one slice for each set of ports, reusing slices that are no longer needed. */
-  private *reconcile(
-    object: EndpointsObject,
-    { wanted }: Mirror,
-    existing: readonly SliceObject[],
-  ): Process<SyncResult> {
-    const spare = [...existing];
-    const missing: SliceObject[] = [];
-    const changed: SliceObject[] = [];
-    for (const [key, one] of wanted) {
-      const found = spare.findIndex((slice) => keyOf(slice.ports, slice.addressType) === key);
-      const [slice] = found < 0 ? [] : spare.splice(found, 1);
-      if (slice === undefined) missing.push(mirroredSlice(object, one, undefined));
-      else if (!says(slice, one) || !sameLabels(slice, mirroredSlice(object, one, slice.metadata.name)))
-        changed.push(mirroredSlice(object, one, slice.metadata.name));
-    }
-    while (
-      missing.length > 0 &&
-      spare.length > 0 &&
-      spare.some(({ addressType }) => addressType === missing[0].addressType)
-    ) {
-      const [old] = spare.splice(
-        spare.findIndex(({ addressType }) => addressType === missing[0].addressType),
-        1,
-      );
-      const { generateName: _, ...metadata } = missing[0].metadata;
-      changed.push({ ...missing.shift()!, metadata: { ...metadata, name: old.metadata.name } } as SliceObject);
-    }
-    return (yield* this.write(object, missing, changed)) ?? (yield* this.remove(spare));
-  }
-
-  private *write(
-    { metadata }: EndpointsObject,
-    missing: readonly SliceObject[],
-    changed: readonly SliceObject[],
-  ): Process<SyncResult> {
-    const door = this.context.client.resource(resources.endpointSlices);
-    const about = `EndpointSlice for Endpoints ${metadata.namespace}/${metadata.name}`;
-    for (const slice of metadata.deletionTimestamp ? [] : missing) {
-      const reply = yield* door.create(slice);
-      if (isFailure(reply) && isNamespaceTerminating(reply)) return undefined;
-      if (isFailure(reply)) return `failed to create ${about}: ${textOf(reply)}`;
-    }
-    for (const slice of changed) {
-      const reply = yield* door.update(slice);
-      if (isFailure(reply)) return `failed to update ${slice.metadata.name} ${about}: ${textOf(reply)}`;
-    }
-    if (missing.length + changed.length > 0)
-      this.context.why('endpointslice.mirrored', `endpoints/${metadata.namespace}/${metadata.name}`, {
-        service: metadata.name!,
-      });
-    return undefined;
-  }
-
-  private *remove(slices: readonly SliceObject[]): Process<SyncResult> {
+  *remove(slices: readonly SliceObject[]): Process<SyncResult> {
     for (const slice of slices) {
       const { namespace, name } = splitKey(objectKey(slice));
       const reply = yield* this.context.client.resource(resources.endpointSlices).delete(namespace, name);
@@ -166,10 +86,6 @@ export class EndpointSliceMirroringController extends Controller {
 
 const shouldMirror = ({ metadata }: EndpointsObject): boolean =>
   metadata.labels?.[SKIP] !== 'true' && metadata.annotations?.[LEADER] === undefined;
-
-const sameLabels = (slice: SliceObject, next: SliceObject): boolean =>
-  deepEqual(slice.metadata.labels, next.metadata.labels) &&
-  deepEqual(slice.metadata.annotations ?? {}, next.metadata.annotations ?? {});
 
 function mirroredKey({ metadata }: SliceObject): string | undefined {
   const name = metadata.labels?.[SERVICE_NAME];

@@ -3,16 +3,10 @@ import { sortedEntries } from '../../../apimachinery/equality.ts';
 import { type FieldError, path, required } from '../../../apimachinery/field.ts';
 import type { ObjectMeta } from '../../../apimachinery/meta.ts';
 import { nameIsDNSSubdomain, validateObjectMeta } from '../../../apimachinery/object-meta.ts';
-import { isMap, type JsonSchema, valueSchema } from './schema.ts';
+import { childrenOf, isMap, type JsonSchema, valueSchema } from './schema.ts';
 
 const hasEmbedded = memoized((schema: JsonSchema): boolean => {
-  const { additionalProperties: additional } = schema;
-  const parts = [
-    ...Object.values(schema.properties ?? {}),
-    ...(schema.items ? [schema.items] : []),
-    ...(typeof additional === 'object' ? [additional] : []),
-  ];
-  return schema['x-kubernetes-embedded-resource'] === true || parts.some(hasEmbedded);
+  return schema['x-kubernetes-embedded-resource'] === true || childrenOf(schema).some(hasEmbedded);
 });
 
 /**

@@ -2,18 +2,12 @@ import { memoized } from '../../../../protocol/collections.ts';
 import { canonicalJson, sortedEntries } from '../../../apimachinery/equality.ts';
 import { duplicate, type FieldError } from '../../../apimachinery/field.ts';
 import { goInterface } from './go-interface.ts';
-import { isMap, type Json, type JsonSchema, valueSchema } from './schema.ts';
+import { childrenOf, isMap, type Json, type JsonSchema, valueSchema } from './schema.ts';
 
 /** Whether the schema contains a list whose items must be unique. */
 const hasUniqueLists = memoized((schema: JsonSchema): boolean => {
-  const { additionalProperties: additional } = schema;
-  const parts = [
-    ...Object.values(schema.properties ?? {}),
-    ...(schema.items ? [schema.items] : []),
-    ...(typeof additional === 'object' ? [additional] : []),
-  ];
   const own = schema['x-kubernetes-list-type'];
-  return own === 'set' || own === 'map' || parts.some(hasUniqueLists);
+  return own === 'set' || own === 'map' || childrenOf(schema).some(hasUniqueLists);
 });
 
 /**

@@ -71,3 +71,10 @@ export function valueSchema(schema: JsonSchema, key: string): JsonSchema | undef
 export function propertyOf({ properties }: JsonSchema, key: string): JsonSchema | undefined {
   return properties !== undefined && Object.hasOwn(properties, key) ? properties[key] : undefined;
 }
+
+/** Returns the schemas of a value's properties or items. */
+export const childrenOf = ({ properties, items, additionalProperties: additional }: JsonSchema): JsonSchema[] => [
+  ...Object.values(properties ?? {}),
+  ...(items ? [items] : []),
+  ...(typeof additional === 'object' ? [additional] : []),
+];
