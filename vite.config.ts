@@ -1,24 +1,24 @@
 import react from '@vitejs/plugin-react';
 import { execFile } from 'node:child_process';
 import { createHash } from 'node:crypto';
-import { copyFileSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { copyFileSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { build, defineConfig, type InlineConfig, type Plugin, type Rolldown } from 'vite';
 import { browserTargets } from './scripts/browser-targets.ts';
+import { chunks } from './scripts/chunks.ts';
 import { defineBuild } from './scripts/fresh-build.mjs';
-import { initialChunks } from './scripts/initial-chunks.ts';
 import { lessonCatalog } from './scripts/lesson-catalog-plugin.ts';
 import { isLessonPageFile } from './scripts/lesson-pages/addresses.ts';
 import { lessonPages } from './scripts/lesson-pages/plugin.ts';
 import { licences } from './scripts/licences-plugin.mjs';
 import { manual } from './scripts/manual/plugin.ts';
-import { pageChunks, workerChunks } from './scripts/shared-chunks.ts';
-import { buildSingleFile } from './scripts/single-file.ts';
-import { SINGLE_FILE } from './src/app/ui/single-file.ts';
+import { serverEntries } from './scripts/server-entries.ts';
+import { treeshake } from './scripts/treeshake.ts';
+import { headlessImports, workerEntries } from './scripts/worker-entries.ts';
 import { styleNonce } from './src/app/ui/style-nonce.ts';
 
-/** Collects the licenses of the packages in the page, its workers and its service worker. */
+/** Collects the licenses of the packages in the page, its workers and the server. */
 const bundled = licences();
 
 const dist = join(import.meta.dirname, 'dist');
@@ -55,19 +55,14 @@ const policyMeta: Plugin = {
  * Returns a template with preload links for a language's text. The browser fetches them once `first-script.ts` takes
  * them out of the template.
  */
-function wordsOf(language: string, chunks: readonly Rolldown.OutputChunk[], html: string): string {
-  const initial = new RegExp(`/(i18n/${language}/index|text/${language}/initial)\\.ts$`);
-  const words = chunks.filter(({ facadeModuleId }) => initial.test(facadeModuleId ?? ''));
-  const files = words.flatMap(({ fileName, imports }) => [fileName, ...imports]).filter((file) => !html.includes(file));
+function wordsOf(language: string, chunks: readonly Rolldown.OutputChunk[]): string {
+  const files = chunks.filter(({ name }) => name.startsWith(`initial-${language}`)).map(({ fileName }) => fileName);
   const links = files.map((file) => `<link rel="modulepreload" crossorigin href="./${file}">`);
   return `<template id="words-${language}">${links.join('')}</template>`;
 }
 
-/** Adds the first picture to the built index.html. It runs in another process, because it replaces global names. */
-async function drawFirstPicture(): Promise<void> {
-  const words = ['scripts/first-picture/main.ts', join(dist, 'index.html')];
-  await promisify(execFile)(process.execPath, words, { cwd: import.meta.dirname });
-}
+/** Runs a script in another process, and rejects with its output if it fails. */
+const run = (...words: string[]) => promisify(execFile)(process.execPath, words, { cwd: import.meta.dirname });
 
 const MODULES = /<script type="module".*?<\/script>|<link rel="modulepreload".*?>/g;
 
@@ -88,9 +83,9 @@ const simulationFirst: Plugin = {
       const named = (name: string) => Object.keys(bundle).find((file) => file.startsWith(`assets/${name}-`));
       const first = `<script src="./${named('first-script')}" data-worker="./${named('worker')}"></script>`;
       const fonts = Object.keys(bundle)
-        .filter((file) => file.endsWith('.woff2'))
+        .filter((file) => /-basic-.*\.woff2$/.test(file))
         .map((file) => `<link rel="preload" as="font" crossorigin href="./${file}">`);
-      const lines = [...fonts, wordsOf('en', chunks, html), wordsOf('ko', chunks, html), first, '$&'];
+      const lines = [...fonts, wordsOf('en', chunks), wordsOf('ko', chunks), first, '$&'];
       // The first picture needs only the style sheets, so the modules yield the network and the CPU to them.
       const modules = html.match(MODULES)!.join('').replaceAll(' crossorigin', ' fetchpriority="low"$&');
       return html
@@ -113,7 +108,7 @@ const compileHints: Plugin = {
     order: 'post',
     handler(_options, bundle) {
       for (const file of Object.values(bundle))
-        if (file.type === 'chunk' && ['index', 'common', 'client', 'page'].includes(file.name))
+        if (file.type === 'chunk' && ['index', 'common', 'page', 'page.shared'].includes(file.name))
           file.code = `//# allFunctionsCalledOnLoad\n${file.code}`;
     },
   },
@@ -158,12 +153,13 @@ function plainScript(entry: string, name: string, { define = {}, write = true } 
   };
 }
 
-/** Builds the service worker once all the files that it caches exist, then the embed element and the single file. */
+/** Builds the service worker once all the files that it caches exist, and then the embed element. */
 const scripts: Plugin = {
   name: 'kubeglass:scripts',
   apply: 'build',
   async closeBundle() {
-    await drawFirstPicture();
+    // It replaces global names, so it can't run in this process.
+    await run('scripts/first-picture/main.ts', join(dist, 'index.html'));
     // The articles are large, and the package has none, so the app doesn't keep them for offline use.
     const appFiles = builtFiles(dist).filter(({ url }) => !isLessonPageFile(url));
     const define = { BUILT_FILES: JSON.stringify(appFiles) };
@@ -172,28 +168,17 @@ const scripts: Plugin = {
     // This file contains only types, so it can serve as its own declaration file.
     copyFileSync('src/embed/stage.ts', join(dist, 'stage.d.ts'));
     bundled.write(join(dist, 'licences.txt'));
-    const licenses = readFileSync(join(dist, 'licences.txt'), 'utf8');
-    const options = { plugins: [react(), lessonCatalog, manual], treeshake, policy: contentSecurityPolicy, licenses };
-    writeFileSync(join(dist, SINGLE_FILE), await buildSingleFile(options));
   },
 };
 
-/**
- * The modules of protocol, read-cluster, yaml and the simulation have no side effects, except the two that provide lazy
- * modules. So unused exports, such as a validator next to a type, can be dropped. Neither have the files that list a
- * feature's exports, so importing one name doesn't load the others.
- */
-const treeshake = {
-  // These calls would keep unused functions: Radix names each with the first, and @exodus/bytes builds with the second.
-  manualPureFunctions: ['__name', 'fromBase32wrap'],
-  moduleSideEffects: [
-    { test: /\/src\/(protocol|read-cluster|yaml)\//, sideEffects: false },
-    { test: /\/src\/simulation\/(?!.*\/(preload|every-version)\.ts$)/, sideEffects: false },
-    { test: /\/src\/features\/\w+\/(logic|page)\/(\w+\/)?index\.ts$/, sideEffects: false },
-  ],
+const singleFile: Plugin = {
+  name: 'kubeglass:single-file',
+  apply: 'build',
+  closeBundle: { sequential: true, handler: async () => void (await run('scripts/single-file/main.ts')) },
 };
 
-export default defineConfig({
+/** The mode `page` builds only what a visit needs: neither the package's server nor the single file. */
+export default defineConfig(({ mode }) => ({
   // Relative, so that the same build works at the root of a host and under any sub-path.
   base: './',
   // Vite's own servers answer an unknown path with 404, as a static host does, instead of with the app.
@@ -207,19 +192,13 @@ export default defineConfig({
     policyMeta,
     simulationFirst,
     compileHints,
-    pageChunks,
+    workerEntries,
+    headlessImports,
+    chunks(),
     scripts,
     bundled.plugin(),
+    mode !== 'page' && [serverEntries, singleFile],
   ],
-  worker: {
-    format: 'es',
-    plugins: () => [bundled.plugin(), workerChunks()],
-    rolldownOptions: {
-      treeshake,
-      // Keeps the worker's entry apart from what lazy modules import: hosts/worker/worker.ts says why.
-      output: { codeSplitting: { groups: [{ name: 'simulation', test: /hosts\/worker\/simulation\.ts$/ }] } },
-    },
-  },
   build: {
     target: browserTargets,
     sourcemap: false,
@@ -229,8 +208,8 @@ export default defineConfig({
       treeshake,
       input: ['index.html', 'notes.html', 'manual.html'],
       // The nested builds take most of the time by design, and React Flow has a directive only for React's compiler.
-      checks: { pluginTimings: false, moduleLevelDirective: false },
-      output: { codeSplitting: { groups: initialChunks } },
+      // Node.js imports the simulation's lazy modules statically, on purpose.
+      checks: { pluginTimings: false, moduleLevelDirective: false, ineffectiveDynamicImport: false },
     },
     modulePreload: { polyfill: false },
     // The largest chunk has the texts of lessons/earlier, which compress to a seventh.
@@ -238,4 +217,4 @@ export default defineConfig({
   },
   server: { host: '127.0.0.1', port: 5173 },
   preview: { host: '127.0.0.1' },
-});
+}));

@@ -22,10 +22,13 @@ const inputs = [
   'scripts/browser-targets.ts',
   'scripts/lesson-catalog-plugin.ts',
   'scripts/lesson-step-words.ts',
-  'scripts/initial-chunks.ts',
-  'scripts/shared-chunks.json',
-  'scripts/shared-chunks.ts',
-  'scripts/single-file.ts',
+  'scripts/chunks.ts',
+  'scripts/merged-chunks.ts',
+  'scripts/module-graph.ts',
+  'scripts/server-entries.ts',
+  'scripts/single-file',
+  'scripts/treeshake.ts',
+  'scripts/worker-entries.ts',
   'answers',
   'articles',
   'docs',
@@ -35,22 +38,29 @@ const inputs = [
   'src',
 ];
 
-/** Throws when the build fails; its output is shown. */
-export function ensureBuilt() {
+/**
+ * Throws when the build fails; its output is shown.
+ * @param {{ onlyPage?: boolean }} wanted `onlyPage`: server/ and the single file aren't needed
+ */
+export function ensureBuilt({ onlyPage = false } = {}) {
   const now = fingerprint();
-  if (existsSync(join(dist, 'index.html')) && existsSync(stamp) && readFileSync(stamp, 'utf8') === now) return;
+  const needed = ['dist/index.html', ...(onlyPage ? [] : ['dist/kubeglass.html', 'server/cli.mjs'])];
+  const built = existsSync(stamp) && readFileSync(stamp, 'utf8');
+  const isFresh = built === now || (onlyPage && built === `${now} page`);
+  if (isFresh && needed.every((path) => existsSync(join(root, path)))) return;
   process.stdout.write('build: dist/ is missing or older than the sources; building\n');
   // A test runner's NODE_ENV would put the development build of React into the page.
   const env = { ...process.env, NODE_ENV: 'production' };
   const vite = join(root, 'node_modules', 'vite', 'bin', 'vite.js');
-  const { status } = spawnSync(process.execPath, [vite, 'build', '--logLevel', 'warn'], {
+  const mode = onlyPage ? ['--mode', 'page'] : [];
+  const { status } = spawnSync(process.execPath, [vite, 'build', '--logLevel', 'warn', ...mode], {
     cwd: root,
     stdio: 'inherit',
     env,
   });
   if (status !== 0) throw new Error('the build failed; its own message stands above');
   mkdirSync(join(stamp, '..'), { recursive: true });
-  writeFileSync(stamp, now);
+  writeFileSync(stamp, onlyPage ? `${now} page` : now);
 }
 
 /**

@@ -5,7 +5,7 @@ import { pathToFileURL } from 'node:url';
 import { ensureBuilt, filesUnder, hashFiles, PAGE_ONLY } from './fresh-build.mjs';
 import { ensureReady, root } from './setup.mjs';
 
-const inputs = ['package.json', 'package-lock.json', 'vite.server.config.ts', 'tsconfig', 'src'];
+const inputs = ['package.json', 'package-lock.json', 'scripts/bundle.ts', 'tsconfig', 'src'];
 /** A running command may still load parts of an older bundle, such as when it starts a thread. */
 const KEEP_MS = 3_600_000;
 
@@ -65,6 +65,6 @@ export async function serverBundle() {
  */
 export async function freshServer({ page }) {
   ensureReady();
-  if (page) ensureBuilt();
+  if (page) ensureBuilt({ onlyPage: true });
   return import(pathToFileURL(await serverBundle()).href);
 }

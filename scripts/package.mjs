@@ -1,6 +1,6 @@
 // Builds what the package holds: dist/, the page, and server/, which needs no packages. npm runs this before it packs (`prepack`), and when somebody
 // installs from a git URL (`prepare`). It also runs `prepare` after each `npm install` in a checkout, where `npm start` builds when that is needed.
-import { isAbsolute, join, relative } from 'node:path';
+import { isAbsolute, relative } from 'node:path';
 import { ensureBuilt } from './fresh-build.mjs';
 import { root } from './setup.mjs';
 
@@ -12,8 +12,4 @@ function isCalledHere() {
   return !path.startsWith('..') && !isAbsolute(path);
 }
 
-if (process.env.npm_lifecycle_event !== 'prepare' || !isCalledHere()) {
-  ensureBuilt();
-  const { build } = await import('vite');
-  await build({ configFile: join(root, 'vite.server.config.ts') });
-}
+if (process.env.npm_lifecycle_event !== 'prepare' || !isCalledHere()) ensureBuilt();

@@ -4,6 +4,7 @@
 import { kept, storedKeys } from './app/state/storage/local-storage.ts';
 import { preferredLanguage } from './app/state/storage/preferred-language.ts';
 import { systemTheme } from './app/theme.ts';
+import { isSingleFile } from './app/ui/single-file.ts';
 import { loadTypefaces } from './app/ui/typefaces.ts';
 import type { WorkerName } from './protocol/index.ts';
 
@@ -18,7 +19,7 @@ const address = document.currentScript!.dataset['worker']!;
 /** A served page shows a cluster that runs on the server. A link specifies its own session. */
 const isServed = document.querySelector('meta[name="kubeglass-served"]') !== null;
 const isLinked = /^#(s|z|start|lesson|story|recall|storm|open)=/.test(location.hash);
-const isFile = location.protocol === 'file:';
+const isFile = location.protocol === 'file:' && !isSingleFile();
 
 /** The value that the link or else the user's settings choose, if it's one of `values`. */
 function chosen(parameter: string, setting: string, values: readonly string[]): string | undefined {
@@ -31,7 +32,7 @@ const isPictured = (): boolean =>
   !isFile &&
   !isServed &&
   location.hash === '' &&
-  !['embed', 'view', 'join'].some((name) => query.has(name)) &&
+  !['embed', 'view', 'join', 'manual', 'notes'].some((name) => query.has(name)) &&
   !storedKeys().some((key) => key.startsWith('kubeglass.'));
 
 /** A node that is dragged this far down is powered off, in CSS pixels. */
@@ -87,8 +88,9 @@ addEventListener('pointerdown', answerPress);
 html.dataset['typeface'] = 'loading';
 requestAnimationFrame(() => void loadTypefaces(['Inter']).then(() => delete html.dataset['typeface']));
 
+// The single file has no other files to load, and starts its worker once it has unpacked it.
 if (isFile) addEventListener('DOMContentLoaded', explainFileAddress);
-else if (isLinked || !isServed) startWorker();
+else if (!isSingleFile() && (isLinked || !isServed)) startWorker();
 
 // Preload the translations.
-document.head.append(document.querySelector<HTMLTemplateElement>(`#words-${html.lang}`)!.content);
+document.head.append(document.querySelector<HTMLTemplateElement>(`#words-${html.lang}`)?.content ?? '');

@@ -4,7 +4,7 @@ import './app/ui/base.css';
 import './app/ui/parts.css';
 import './app/ui/controls.css';
 import { StrictMode } from 'react';
-import { createRoot } from 'react-dom/client';
+import { createRoot, type Root } from 'react-dom/client';
 import { keepAsNext, prefetch, simulationWorker } from './simulation-worker.ts';
 import { App } from './app/App.tsx';
 import { changeLanguage } from './app/i18n/index.ts';
@@ -121,15 +121,21 @@ addEventListener('pagehide', () => store.session.saveAtOnce());
 document.addEventListener('visibilitychange', () => void (document.hidden && store.session.saveAtOnce()));
 addEventListener('hashchange', () => void openAddress('hashchange'));
 void openAddress('load');
-if (embed && parent !== window) (await import('./app/shell/links/parent-input.ts')).shareInputWithParent();
-// The translations and the typefaces load while the worker starts.
-await Promise.all([texts, loadTypefaces()]);
-/** Exported so that component tests can unmount the page. */
-export const reactRoot = createRoot(root);
-reactRoot.render(
-  <StrictMode>
-    <App />
-  </StrictMode>,
-);
-if (embed && parent !== window)
-  void import('./app/shell/links/notify-parent.ts').then(({ notifyParent }) => notifyParent());
+
+async function render(container: HTMLElement): Promise<Root> {
+  const isFramed = embed && parent !== window;
+  if (isFramed) (await import('./app/shell/links/parent-input.ts')).shareInputWithParent();
+  // The translations and the typefaces load while the worker starts.
+  await Promise.all([texts, loadTypefaces()]);
+  const created = createRoot(container);
+  created.render(
+    <StrictMode>
+      <App />
+    </StrictMode>,
+  );
+  if (isFramed) void import('./app/shell/links/notify-parent.ts').then(({ notifyParent }) => notifyParent());
+  return created;
+}
+
+/** Exported for component tests. A top-level `await` would stop the bundler from merging chunks. */
+export const reactRoot = render(root);

@@ -21,13 +21,14 @@ const windows = Object.values(
   import.meta.glob<NotesWindow>('./features/*/page/*/notes-window.ts', { eager: true, import: 'notesWindow' }),
 );
 const found = windows.find(({ matches }) => matches(location.hash));
-await Promise.all([changeLanguage(navigator.language.startsWith('ko') ? 'ko' : 'en'), found?.texts.load()]);
 const root = createRoot(document.getElementById('root')!);
 function render(): void {
   const { hash } = location;
   if (found) root.render(<found.View key={hash} hash={hash} applyTheme={themed} />);
   else root.render(<p role="alert">{translate('notices')('link-unsupported')}</p>);
 }
-render();
-// A phone may open the next question in the same tab.
-addEventListener('hashchange', render);
+void Promise.all([changeLanguage(navigator.language.startsWith('ko') ? 'ko' : 'en'), found?.texts.load()]).then(() => {
+  render();
+  // A phone may open the next question in the same tab.
+  addEventListener('hashchange', render);
+});

@@ -48,7 +48,7 @@ class StillWorker {
   onmessage: Listener | undefined;
   private readonly scope: Promise<{ onmessage?: Listener }>;
 
-  constructor(url: URL) {
+  constructor(url: string) {
     let frames = 0;
     const scope = {
       onmessage: undefined as Listener | undefined,
@@ -59,7 +59,7 @@ class StillWorker {
       },
     };
     Object.assign(globalThis, { self: scope });
-    this.scope = import(url.href).then(() => scope);
+    this.scope = import(url).then(() => scope);
   }
 
   postMessage(data: { readonly type: string }): void {

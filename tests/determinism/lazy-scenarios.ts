@@ -314,27 +314,9 @@ spec:
     ...workers({ count: 3 }),
     hollow: true,
   }),
-  scenario(
-    'workloads that are already running',
-    [
-      'running workloads',
-      features,
-      controllers,
-      validation,
-      'API aggregation',
-      'kubectl',
-      'cloud controllers',
-      'add-ons',
-      'CRD validation',
-      'CEL',
-      'proxy modes',
-      ...everyProgram,
-    ],
-    [],
-    {
-      ...workers({ count: 3 }),
-      dns: true,
-      running: [{ name: 'web', image: 'httpd', replicas: 3 }],
-    },
-  ),
+  scenario('workloads that are already running', ['running workloads', 'kubectl'], [], {
+    ...workers({ count: 3 }),
+    dns: true,
+    running: [{ name: 'web', image: 'httpd', replicas: 3 }],
+  }),
 ];

@@ -23,7 +23,7 @@ const FRAME_MS = 50;
 const MAIN = '../../src/main.tsx';
 
 interface Main {
-  readonly reactRoot: Root;
+  readonly reactRoot: Promise<Root>;
   readonly stopHistory: (() => void) | undefined;
 }
 
@@ -169,7 +169,10 @@ export class App {
     document.body.innerHTML = '<div id="root"></div>';
     const listeners = [window, document].map((target) => ({ target, spy: vi.spyOn(target, 'addEventListener') }));
     // The query makes the module run again.
-    const { reactRoot, stopHistory } = (await import(/* @vite-ignore */ `${MAIN}?load=${nextLoad()}`)) as Main;
+    const { reactRoot: rendered, stopHistory } = (await import(
+      /* @vite-ignore */ `${MAIN}?load=${nextLoad()}`
+    )) as Main;
+    const reactRoot = await rendered;
     const added = listeners.map(({ target, spy }) => ({ target, calls: [...spy.mock.calls] }));
     for (const { spy } of listeners) spy.mockRestore();
     this.unload = () => {

@@ -10,6 +10,8 @@ export interface StaticOptions {
   readonly basePath?: string;
   /** The sites that may show the page in a frame, separated by spaces. */
   readonly framedBy?: string;
+  /** A request for kubeglass.html waits for this. */
+  readonly singleFileBuilt?: Promise<void>;
 }
 
 export interface StaticServer {
@@ -20,11 +22,14 @@ export interface StaticServer {
 /** Serves a built page on 127.0.0.1, for `npm start`, tests and benchmarks. Rejects as `listen` does. */
 export async function serveFolder(
   folder: string,
-  { port = 0, basePath, framedBy }: StaticOptions = {},
+  { port = 0, basePath, framedBy, singleFileBuilt }: StaticOptions = {},
 ): Promise<StaticServer> {
   const app = staticRoutes(folder, basePath, framedBy?.split(' '));
   const listener = getRequestListener(app.fetch, { overrideGlobalObjects: false });
-  const server = createServer((request, response) => void listener(request, response));
+  const server = createServer((request, response) => {
+    const built = request.url?.endsWith('/kubeglass.html') && singleFileBuilt;
+    void Promise.resolve(built).then(() => listener(request, response));
+  });
   return {
     port: await listen(server, { host: '127.0.0.1', port }),
     close: () =>

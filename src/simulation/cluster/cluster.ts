@@ -14,6 +14,7 @@ import { type Release, releaseOf } from '../versions/index.ts';
 import { withoutLaterGates } from './assembly/later-gates.ts';
 import { ApiCalls } from './commands/api-calls.ts';
 import { assemble, type Assembly } from './assembly/assembly.ts';
+import type { LazyModule } from '../loading/lazy-module.ts';
 import { restoreModule } from './restore/lazy.ts';
 import { terminalsModule } from './terminal/lazy.ts';
 import { connectNodeGroup } from './assembly/node-group.ts';
@@ -233,12 +234,13 @@ export class Cluster {
       if (topology.minikube) engine.after(0, () => void terminalsModule.get().minikubeOf(this)!.start());
     };
     if (topology.running === undefined) return start();
-    let restoring: Generator<number, void, void> | undefined;
+    let restoring: Generator<number | LazyModule> | undefined;
     // Each event restores one batch, so that a host can stop between batches.
     const goOn = (): void => {
       restoring ??= restoreModule.get().restore(engine, assembly, topology);
       const { done, value } = restoring.next();
       if (done) return start();
+      if (typeof value !== 'number') return engine.hold(value, goOn);
       this.restored = value;
       engine.after(0, goOn);
     };

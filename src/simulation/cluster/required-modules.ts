@@ -1,14 +1,11 @@
 // Synchronous code can't wait for a download, so these modules are loaded before it is called.
 import { etcdMachines, isFleet, type Question, type SimulationCommand, type Topology } from '../../protocol/index.ts';
-import { aggregatorModule } from '../components/kube-apiserver/aggregator/lazy.ts';
-import { proxyModesModule } from '../components/kube-proxy/lazy.ts';
 import { laterDescriptionsModule, laterFieldsModule, laterSchemasModule } from '../kinds/schema/lazy.ts';
 import { validationModules } from '../kinds/validation-modules.ts';
 import type { LazyModule } from '../loading/lazy-module.ts';
-import { daemonsModule, imagesModule, programModules } from '../userland/lazy.ts';
+import { imagesModule } from '../userland/lazy.ts';
 import { type Release, releaseOf } from '../versions/index.ts';
 import { jsonErrorsModule } from '../kinds/json-errors/lazy.ts';
-import { cloudModule } from './assembly/lazy.ts';
 import { isBasicImage } from '../userland/images/find.ts';
 import { standInsModule } from './commands/lazy.ts';
 import { mayContainCopy } from './copies/command-texts.ts';
@@ -18,37 +15,17 @@ import { completionsModule, manifestAnswersModule, schemaAnswersModule } from '.
 import { restoreModule } from './restore/lazy.ts';
 import { terminalsModule } from './terminal/lazy.ts';
 import { catalogName } from '../userland/images/contents.ts';
-import { apiFeaturesModule } from '../components/kube-apiserver/lazy.ts';
-import { controllersModule } from '../components/kube-controller-manager/lazy.ts';
 import { raftModule } from '../components/etcd/lazy.ts';
 import { rareValidationModule } from '../kinds/lazy.ts';
 import { largeClusterModule } from './observe/lazy.ts';
 
 export type { LazyModule };
 
-/** Restoring `running` workloads uses a second engine, which can't wait for a download. */
-const modulesToRestore = ({ running }: Topology): readonly LazyModule[] =>
-  running === undefined
-    ? []
-    : [
-        restoreModule,
-        kubectlModule,
-        aggregatorModule,
-        apiFeaturesModule,
-        controllersModule,
-        rareValidationModule,
-        cloudModule,
-        daemonsModule,
-        proxyModesModule,
-        ...programModules,
-        ...validationModules,
-      ];
-
 export const modulesForTopology = (topology: Topology): readonly LazyModule[] => [
   ...(releaseOf(topology.kubernetesVersion).hasSchemaChanges
     ? [laterFieldsModule, ...(topology.running ? [laterSchemasModule] : [])]
     : []),
-  ...modulesToRestore(topology),
+  ...(topology.running ? [restoreModule, kubectlModule] : []),
   ...(etcdMachines(topology.controlPlane ?? {}).length > 0 ? [raftModule] : []),
   ...(isFleet(topology) ? [largeClusterModule] : []),
   ...(topology.minikube ? [terminalsModule] : []),

@@ -3,6 +3,7 @@ import type { KubeObject } from '../../apimachinery/meta.ts';
 import { Client, resources } from '../../client-go/index.ts';
 import { EtcdDisk } from '../../components/etcd/index.ts';
 import { Engine, type Process } from '../../engine/index.ts';
+import type { LazyModule } from '../../loading/lazy-module.ts';
 import { releaseOf } from '../../versions/index.ts';
 import { assemble, type Assembly } from '../assembly/assembly.ts';
 import { clusterCidrOf } from '../assembly/node-programs.ts';
@@ -22,13 +23,13 @@ export const placeOf = ({ namespace = 'default', name }: RunningWorkload): strin
 
 /**
  * Runs a small version of the cluster with one pod for each workload. The objects that it creates are the templates for
- * the full cluster. Each step does a bounded amount of work and yields 0. Returns the small cluster.
+ * the full cluster. Each step does a bounded amount of work and yields 0, or a module that it waits for. Returns the small cluster.
  */
 export function* rehearse(
   { seed, naming, leniency }: Engine,
   topology: Topology,
   examples: readonly NodeSpec[],
-): Generator<number, { assembly: Assembly; endUs: number }, void> {
+): Generator<number | LazyModule, { assembly: Assembly; endUs: number }, void> {
   const engine = new Engine({
     seed: `${seed}/rehearsal`,
     naming: naming.way,
@@ -56,8 +57,14 @@ export function* rehearse(
 }
 
 /** Yields 0 because the rehearsal doesn't count as progress. */
-function* run(engine: Engine, untilUs: number): Generator<number, void, void> {
-  while (!engine.runUntil(untilUs, SLICE_EVENTS)) yield 0;
+function* run(engine: Engine, untilUs: number): Generator<number | LazyModule, void, void> {
+  let missing: LazyModule | undefined;
+  engine.onMissingModule = (module) => void (missing = module);
+  // A step ends after the same event whether or not it had to wait.
+  for (let end = engine.events + SLICE_EVENTS; !engine.runUntil(untilUs, end - engine.events);) {
+    if (!engine.isHeld) end += SLICE_EVENTS;
+    yield engine.isHeld ? missing! : 0;
+  }
 }
 
 /** Returns extra nodes that have room for all workloads. */

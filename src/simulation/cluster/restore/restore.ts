@@ -1,5 +1,6 @@
 import type { Topology } from '../../../protocol/scenarios/topology.ts';
 import type { Engine } from '../../engine/index.ts';
+import type { LazyModule } from '../../loading/lazy-module.ts';
 import type { Assembly } from '../assembly/assembly.ts';
 import { Backup } from './backup.ts';
 import { examplesOf, type RunningNode, RunningNodes } from './nodes.ts';
@@ -19,9 +20,9 @@ const PODS_PER_NODE = 2;
 /**
  * Fills etcd's disk and the machines with workloads that have run for months, as if the control plane had been restored
  * from a backup. The components start afterward and find everything in place. Each step does a bounded amount of work
- * and yields the fraction done, which is below 1.
+ * and yields the fraction done, which is below 1, or a module that must be loaded before the next step.
  */
-export function* restore(engine: Engine, assembly: Assembly, topology: Topology): Generator<number, void, void> {
+export function* restore(engine: Engine, assembly: Assembly, topology: Topology): Generator<number | LazyModule> {
   const rehearsal = yield* rehearse(engine, topology, examplesOf(topology.nodes));
   const patterns = new Patterns(rehearsal.assembly, topology, rehearsal.endUs + AGE_US);
   const backup = new Backup(engine, assembly);

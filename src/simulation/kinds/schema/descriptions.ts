@@ -1,10 +1,13 @@
 import type { Release } from '../../versions/index.ts';
 import { changesUpTo } from './changes.ts';
-import { baseDescriptions } from './base-descriptions.ts';
+import descriptions from './generated/descriptions.json' with { type: 'json' };
 import { laterDescriptionsModule } from './lazy.ts';
 import type { FieldSchema, StructSchema } from './structure.ts';
 
 export type ByField<T> = Readonly<Record<string, Readonly<Record<string, T | undefined>> | undefined>>;
+
+/** The documentation of v1.32, by struct and field. */
+const baseDescriptions: ByField<string> = descriptions;
 
 const changesIn = (release: Release) =>
   release.hasSchemaChanges ? changesUpTo(release, laterDescriptionsModule.get().changes) : [];

@@ -1,0 +1,105 @@
+// Left alone, the bundler writes a file for each combination of importers, and a lesson loads hundreds. Here, what is
+// used together shares a file. See "Chunks" in docs/designs/README.md.
+import type { Plugin, Rolldown } from 'vite';
+import { mergedChunks } from './merged-chunks.ts';
+import { ModuleGraph } from './module-graph.ts';
+
+/**
+ * The chunks of the opening and of the first click, with the modules that each starts from. A module goes into the
+ * first one that imports it.
+ */
+const EARLY_CHUNKS = {
+  page: /\/index\.html$/,
+  simulation: /\/(worker\/simulation|commands\/stand-ins|generated\/later-fields)\.ts$/,
+  'initial-en': /\/(i18n\/en\/index|text\/en\/initial)\.ts$/,
+  'initial-ko': /\/(i18n\/ko\/index|text\/ko\/initial)\.ts$/,
+  opening: /\/(Travelers|shell\/Notices|MultiSelectBar)\.tsx$|\/app\/offline\.ts$|\/idb\/build\/index\.js$/,
+  commands: /\/protocol\/commands\/commands\.ts$/,
+  controls: /\/app\/ui\/(Menu|Select|Dialog)\.tsx$/,
+  'lazy-en': /\/en\/(lazy|goal|task-tests)\.ts$/,
+  'lazy-ko': /\/ko\/(lazy|goal|task-tests)\.ts$/,
+};
+
+/** The lazy modules that a short lesson loads. */
+const LESSON =
+  /\/(kubectl-module|restore|later-kinds|logic\/(read|translate)|lesson\/page\/(open\/link|listings)|checklists|Lesson|Glossed|ObjectLayerNode)\.tsx?$/;
+
+/** What notes.html loads. A phone that shows a ballot gets its part of the page's chunk, and not the rest. */
+const BALLOT = /\/notes\.html$|\/(en|ko)\/(index|initial|lazy)\.ts$/;
+const PAGES = /\.html$/;
+const WORKERS = /\/src\/(hosts\/worker\/|app\/.*[.-])worker\.ts$/;
+const WITHOUT_WINDOW = /\/src\/(hosts\/(worker\/worker|node\/cli)|library\/index)\.ts$/;
+/** These start the page or the worker when they run, so they stay in their entries' chunks. */
+const STARTERS = /\.html$|\/src\/(main\.tsx$|hosts\/worker\/)/;
+
+interface Plan {
+  /** The chunk of each module that the bundler doesn't place itself. */
+  readonly names: ReadonlyMap<string, string>;
+  readonly inBrowser: ReadonlySet<string>;
+  /** The modules that a worker or Node.js can load. */
+  readonly headless: ReadonlySet<string>;
+}
+
+function plan(graph: ModuleGraph): Plan {
+  const inPage = graph.reachableFrom(graph.find(PAGES));
+  const headless = graph.reachableFrom(graph.find(WITHOUT_WINDOW));
+  const ballot = graph.loadedBy(graph.find(BALLOT));
+  const names = new Map<string, string>();
+  for (const [name, roots] of Object.entries(EARLY_CHUNKS))
+    for (const id of graph.loadedBy(graph.find(roots))) {
+      // A worker can't run the page's modules, and the page shouldn't have to compile the simulation.
+      const isShared = headless.has(id) && inPage.has(id);
+      names.getOrInsert(id, isShared ? `${name}.shared` : name === 'page' && ballot.has(id) ? 'common' : name);
+    }
+
+  const early = new Set(names.keys());
+  const lesson = graph.loadedBy(graph.find(LESSON)).difference(early);
+  const loads = [...graph.lazyModules(), ...graph.find(PAGES)]
+    .map((id) => graph.loadedBy([id], early))
+    .filter((load) => !load.isDisjointFrom(lesson));
+  const code = [...lesson].filter((id) => !id.endsWith('.css'));
+  const kinds = new Map(code.map((id) => [id, headless.has(id) ? 'headless' : 'page']));
+  for (const id of lesson) names.set(id, 'lesson');
+  for (const [index, modules] of mergedChunks(graph, kinds, loads).entries())
+    for (const id of modules) names.set(id, `lesson.${index}`);
+
+  for (const id of graph.find(STARTERS)) names.delete(id);
+  return { names, headless, inBrowser: inPage.union(graph.reachableFrom(graph.find(WORKERS))) };
+}
+
+/** Decides which chunk a module goes into, and whether the chunk is for `assets/` or only for `server/`. */
+export function chunks(): Plugin {
+  let planned: Plan;
+  const headlessFiles = new Set<string>();
+  const isForServer = ({ moduleIds }: Rolldown.PreRenderedChunk): boolean =>
+    moduleIds.some((id) => planned.headless.has(id) && !planned.inBrowser.has(id));
+  const groups = [{ name: (id: string) => planned.names.get(id) ?? null, includeDependenciesRecursively: false }];
+  return {
+    name: 'kubeglass:chunks',
+    apply: 'build',
+    config: () => ({
+      build: {
+        // Only a page can preload, and the lists would add to the first download.
+        modulePreload: {
+          resolveDependencies: (_file, needed, { hostId }) => (headlessFiles.has(hostId) ? [] : needed),
+        },
+        rolldownOptions: {
+          output: {
+            codeSplitting: { groups },
+            chunkFileNames: (chunk) => `${isForServer(chunk) ? 'server' : 'assets'}/[name]-[hash].js`,
+          },
+        },
+      },
+    }),
+    buildEnd(error) {
+      if (error) return;
+      const ids = [...this.getModuleIds()].sort();
+      planned = plan(new ModuleGraph(new Map(ids.map((id) => [id, this.getModuleInfo(id)!]))));
+    },
+    generateBundle(_options, bundle) {
+      for (const file of Object.values(bundle))
+        if (file.type === 'chunk' && file.moduleIds.some((id) => planned.headless.has(id)))
+          headlessFiles.add(file.fileName);
+    },
+  };
+}
