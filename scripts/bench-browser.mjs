@@ -11,6 +11,9 @@ import { serveFolder } from '../src/hosts/node/static-server.ts';
 
 const measurements = {
   download: measureDownload,
+  lesson: async (browser, address) => ({
+    files: (await (await import('./bench-lesson-files.ts')).lessonFiles(browser, address)).length,
+  }),
   load: measureLoad,
   opening: measureOpening,
   drag: async (browser, address) => (await import('./bench-first-drag.ts')).measureFirstDrag(browser, address),

@@ -110,12 +110,9 @@ class Commands {
   private coming: Promise<void> | undefined;
   constructor(store: Store) {
     this.store = store;
-    afterFirstPicture()
-      .then(() => this.load())
-      .catch(() => undefined);
   }
 
-  /** Loads the command validator, which isn't needed for the first render. */
+  /** Loads the command validator, which only scripts need. */
   load(): Promise<void> {
     this.coming ??= import('../protocol/commands/commands.ts').then(
       (checks) => void (this.checks = checks),
@@ -129,16 +126,17 @@ class Commands {
   }
 
   async carryOut(command: ScriptCommand): Promise<CommandResult | undefined> {
-    if (!this.checks) await this.load();
+    const movesClock = command.type === 'seek' || clockTypes.includes(command.type);
+    if (!this.checks && (this.coming || !movesClock)) await this.load();
     wake();
-    return run(this.store, command, this.checks!);
+    return run(this.store, command, this.checks);
   }
 }
 
 async function run(
   store: Store,
   command: ScriptCommand,
-  { parseCommand }: typeof import('../protocol/commands/commands.ts'),
+  checks: typeof import('../protocol/commands/commands.ts') | undefined,
 ): Promise<CommandResult | undefined> {
   if (command.type === 'seek') {
     if (!Number.isFinite(command.virtualTimeMs)) throw new TypeError('command.virtualTimeMs: must be a number');
@@ -149,7 +147,7 @@ async function run(
     store.clock(command as ClockCommand);
     return undefined;
   }
-  const parsed = parseCommand(command);
+  const parsed = checks!.parseCommand(command);
   if (!parsed.ok)
     throw new TypeError(`${parsed.refusal.field}: ${parsed.refusal.code} ${parsed.refusal.limit ?? ''}`.trim());
   if (parsed.unknown) console.warn(`kubeglass.command: unknown fields without effect: ${parsed.unknown.join(', ')}`);

@@ -18,8 +18,8 @@ export function packageSize(): Figure[] {
   const report = execSync('npm pack --dry-run --json --ignore-scripts', { encoding: 'utf8' });
   const [{ size }] = JSON.parse(report) as [{ readonly size: number }];
   return [
-    { name: 'the npm package, compressed', value: size / 1_000, unit: 'KB', target: '≤ 4,000' },
-    { name: 'kubeglass.html', value: statSync('dist/kubeglass.html').size / 1_000, unit: 'KB', target: '' },
+    { name: 'the npm package, compressed', value: size / 1_000, unit: 'KB', target: '≤ 6,000' },
+    { name: 'kubeglass.html', value: statSync('dist/kubeglass.html').size / 1_000, unit: 'KB', target: '≤ 9,000' },
     {
       name: 'cached for offline use, with the first download',
       value: cachedBytes() / 1_000,

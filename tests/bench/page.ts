@@ -14,7 +14,10 @@ function inBrowser<T = Measured>(...what: string[]): T {
 
 export function download(): Figure[] {
   const name = "downloaded until a powered-off node's pod is replaced, without service worker precaching";
-  return [{ name, value: inBrowser('download').kilobytes, unit: 'KB gzip', target: '≤ 1,250' }];
+  return [
+    { name, value: inBrowser('download').kilobytes, unit: 'KB gzip', target: '≤ 1,100' },
+    { name: 'files that a short lesson loads', value: inBrowser('lesson')['files'], unit: '', target: '≤ 50' },
+  ];
 }
 
 export function startup(): Figure[] {

@@ -14,7 +14,7 @@ afterAll(() => kubeglass.close());
 const still = { reducedMotion: true };
 
 test('a reload right after a command loses nothing, even if the command validator loads slowly', async () => {
-  const validator = /assets\/commands-[^/]*\.js$/;
+  const validator = /assets\/commands\.shared-[^/]*\.js$/;
   let delayed = 0;
   const delay = async (route: Route): Promise<void> => {
     // Only the first load is slow.

@@ -1,5 +1,6 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { measureDownload } from '../../scripts/bench-download.mjs';
+import { lessonFiles } from '../../scripts/bench-lesson-files.ts';
 import { Kubeglass } from './page.ts';
 import { command, isReady, state } from './steps.ts';
 
@@ -15,6 +16,12 @@ test("a first visit doesn't download the text of panels and dialogs", async () =
   expect(files.map(({ path }) => path)).toContainEqual(expect.stringMatching(/^assets\/simulation-/));
   expect(files.map(({ path }) => path)).not.toContainEqual(expect.stringMatching(/^assets\/lazy-/));
 }, 180_000);
+
+test("a lesson's trial cluster downloads only the programs that it runs", async () => {
+  const files = await lessonFiles(kubeglass.browser, kubeglass.address);
+  expect(files).toContainEqual(expect.stringMatching(/^assets\/01-pod-dies-/));
+  expect(files).not.toContainEqual(expect.stringMatching(/^assets\/(python|javascript|cloud-module)-/));
+}, 120_000);
 
 test('after a failed download, Try again continues the session with the command that needed it', async () => {
   const { page, context } = await kubeglass.open({ reducedMotion: true });

@@ -1,3 +1,5 @@
+import { join } from 'node:path';
+import { pathToFileURL } from 'node:url';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { dist } from '../../scripts/fresh-build.mjs';
 import { serveFolder } from '../../src/hosts/node/static-server.ts';
@@ -150,6 +152,20 @@ describe.each([chromium, firefox, webkit])('$name', (engine) => {
       expect(await complaints(tab)).toEqual([]);
       await shareLink(tab);
       await reload(tab);
+      expect(await complaints(tab)).toEqual([]);
+    },
+    600_000,
+  );
+
+  test.skipIf(!engine.isThere())(
+    'the single file runs from disk',
+    async () => {
+      const tab = await engine.start();
+      onTestFinished(() => tab.close());
+      await tab.open(`${pathToFileURL(join(dist, 'kubeglass.html')).href}#start=empty`);
+      await isReady(tab);
+      await mainJob(tab);
+      await terminal(tab);
       expect(await complaints(tab)).toEqual([]);
     },
     600_000,

@@ -125,9 +125,9 @@ test("the picture doesn't cover the error of a worker that can't load", async ()
 test('on a slow connection, the picture stays until the cluster is there, and a drag on it takes effect', async () => {
   let arrive!: () => void;
   const arrived = new Promise<void>((resolve) => (arrive = resolve));
-  const before = (page: Page) => page.context().route(/\/stand-ins-/, (route) => arrived.then(() => route.continue()));
+  const before = (page: Page) => page.context().route(/\/simulation-/, (route) => arrived.then(() => route.continue()));
   const { page } = await kubeglass.open({ first: true, before }, '');
-  await page.getByText('Downloading the code').waitFor();
+  await page.locator('#root .shell').waitFor({ state: 'attached' });
   const node = page.locator('#first-picture .node-card__header:visible', { hasText: 'node-3' });
   await node.dragTo(page.locator('#first-picture .service:visible'));
   await page.locator('#first-picture [data-sent]').waitFor();

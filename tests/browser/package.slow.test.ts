@@ -126,14 +126,9 @@ await cluster.fault('explode', 'node-2');
   await sh(folder, 'node', tsc, ...options, 'course.ts');
 }
 
-/** Also of what only the workers hold. */
+/** Also of what only the workers or the server hold. */
 function expectLicences(parts: string): void {
-  const names = {
-    dist: ['react', 'croner', 'workbox-precaching', '@dagrejs/dagre', 'kubernetes-types'],
-    server: ['hono', 'ws'],
-  };
-  for (const [part, packages] of Object.entries(names)) {
-    const text = readFileSync(join(parts, part, 'licences.txt'), 'utf8');
-    for (const name of packages) expect(text).toMatch(new RegExp(`^${name} \\d`, 'm'));
-  }
+  const text = readFileSync(join(parts, 'dist/licences.txt'), 'utf8');
+  for (const name of ['react', 'croner', 'workbox-precaching', '@dagrejs/dagre', 'kubernetes-types', 'hono', 'ws'])
+    expect(text).toMatch(new RegExp(`^${name} \\d`, 'm'));
 }

@@ -1,7 +1,8 @@
-import { copyFileSync, mkdtempSync, rmSync, statSync } from 'node:fs';
+import { copyFileSync, mkdtempSync, readFileSync, rmSync, statSync, truncateSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
+import { gzipSync } from 'node:zlib';
 import { expect, onTestFinished, test } from 'vitest';
 import { dist } from '../../scripts/fresh-build.mjs';
 import { Kubeglass } from './page.ts';
@@ -61,6 +62,25 @@ test('the single file runs from file:// with lazy modules, saved sessions, lesso
   await page.getByText('This link works only on this computer').waitFor();
   expect(errors).toEqual([]);
 }, 180_000);
+
+test('the single file shows the first picture before its scripts are unpacked, and allows no other script', async () => {
+  const path = copyAlone();
+  const html = readFileSync(path, 'utf8');
+  const other = gzipSync('document.title = "ran"').toString('base64');
+  writeFileSync(path, html.replace(/(?<=id="packed-page">)[^<]+/, other));
+  const { page } = await openFile(path);
+  await expect.poll(async () => (await page.consoleMessages()).map((one) => one.text()).join()).toContain('script-src');
+  await page.locator('#first-picture .node-card:visible', { hasText: 'node-2' }).waitFor();
+  expect(await page.title()).toBe('Kubeglass');
+}, 120_000);
+
+test.each([0.3, 0.9])('a single file that ends after %d of its length says so', async (share) => {
+  const path = copyAlone();
+  truncateSync(path, Math.round(statSync(path).size * share));
+  const { page } = await openFile(path);
+  await page.getByRole('heading', { name: 'This file is incomplete or damaged' }).waitFor();
+  expect(await page.locator('#first-picture').count()).toBe(0);
+});
 
 test('index.html explains why it does not run from file://, and links to the single file', async () => {
   const { page } = await openFile(join(dist, 'index.html'));

@@ -1,5 +1,6 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { parseSync } from 'vite';
 import { expect, test } from 'vitest';
 import { dist } from '../../scripts/fresh-build.mjs';
 
@@ -34,10 +35,45 @@ test("notes.html, which a class opens on its phones, doesn't load the main page'
   expect(readFileSync(join(dist, 'notes.html'), 'utf8')).not.toContain('assets/page-');
 });
 
+const server = readdirSync(join(dist, '../server'))
+  .filter((name) => /\.m?js$/.test(name))
+  .map((name) => ({ name, code: readFileSync(join(dist, '../server', name), 'utf8') }));
+
 test.each([
   ['re2js', 'missing closing ]'],
   ['cel-js', 'First param to error must be a string or object'],
   ['dagre', 'network-simplex'],
-])('the page and its workers have one copy of %s', (_library, text) => {
-  expect(scripts.filter(({ code }) => code.includes(text)).map(({ name }) => name)).toHaveLength(1);
+  ['js-yaml', 'end of the stream or a document separator is expected'],
+  ['the scheduler', 'Preemption is not helpful for scheduling'],
+])('the page, its workers and the server have one copy of %s', (_part, text) => {
+  expect([...scripts, ...server].filter(({ code }) => code.includes(text)).map(({ name }) => name)).toHaveLength(1);
+});
+
+const imports = new Map(
+  scripts.map(({ name, code }) => [
+    name,
+    parseSync(name, code).module.staticImports.map(({ moduleRequest }) => moduleRequest.value.replace(/^\.\//, '')),
+  ]),
+);
+
+/** The chunks that load together with a chunk. It's among them only if it's part of a circle. */
+function importsOf(name: string): Set<string> {
+  const found = new Set(imports.get(name));
+  for (const other of found) for (const next of imports.get(other) ?? []) found.add(next);
+  return found;
+}
+
+test('chunks import only each other, and not in a circle', () => {
+  expect([...imports.values()].flat().filter((name) => !imports.has(name))).toEqual([]);
+  expect([...imports.keys()].filter((name) => importsOf(name).has(name))).toEqual([]);
+});
+
+test("no chunk loads both the page's code and the simulation", () => {
+  const loadsBoth = (name: string): boolean =>
+    [/^page-.{8}\.js/, /^simulation-.{8}\.js/].every((part) =>
+      importsOf(name)
+        .values()
+        .some((one) => part.test(one)),
+    );
+  expect([...imports.keys()].filter(loadsBoth)).toEqual([]);
 });
