@@ -44,11 +44,12 @@ function plan(graph: ModuleGraph): Plan {
   const inPage = graph.reachableFrom(graph.find(PAGES));
   const headless = graph.reachableFrom(graph.find(WITHOUT_WINDOW));
   const ballot = graph.loadedBy(graph.find(BALLOT));
+  // A worker can't run the page's modules, and the page shouldn't have to compile the simulation.
+  const hostsOf = (id: string): string => (!headless.has(id) ? 'page' : inPage.has(id) ? 'both' : 'headless');
   const names = new Map<string, string>();
   for (const [name, roots] of Object.entries(EARLY_CHUNKS))
     for (const id of graph.loadedBy(graph.find(roots))) {
-      // A worker can't run the page's modules, and the page shouldn't have to compile the simulation.
-      const isShared = headless.has(id) && inPage.has(id);
+      const isShared = hostsOf(id) === 'both';
       names.getOrInsert(id, isShared ? `${name}.shared` : name === 'page' && ballot.has(id) ? 'common' : name);
     }
 
@@ -58,7 +59,7 @@ function plan(graph: ModuleGraph): Plan {
     .map((id) => graph.loadedBy([id], early))
     .filter((load) => !load.isDisjointFrom(lesson));
   const code = [...lesson].filter((id) => !id.endsWith('.css'));
-  const kinds = new Map(code.map((id) => [id, headless.has(id) ? 'headless' : 'page']));
+  const kinds = new Map(code.map((id) => [id, hostsOf(id)]));
   for (const id of lesson) names.set(id, 'lesson');
   for (const [index, modules] of mergedChunks(graph, kinds, loads).entries())
     for (const id of modules) names.set(id, `lesson.${index}`);
