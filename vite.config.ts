@@ -108,7 +108,7 @@ const compileHints: Plugin = {
     order: 'post',
     handler(_options, bundle) {
       for (const file of Object.values(bundle))
-        if (file.type === 'chunk' && ['index', 'common', 'page', 'page.shared'].includes(file.name))
+        if (file.type === 'chunk' && /^(index|(common|page)(\.shared)?)$/.test(file.name))
           file.code = `//# allFunctionsCalledOnLoad\n${file.code}`;
     },
   },

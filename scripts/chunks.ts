@@ -24,7 +24,7 @@ const EARLY_CHUNKS = {
 const LESSON =
   /\/(kubectl-module|restore|later-kinds|logic\/(read|translate)|lesson\/page\/(open\/link|listings)|checklists|Lesson|Glossed|ObjectLayerNode)\.tsx?$/;
 
-/** What notes.html loads. A phone that shows a ballot gets its part of the page's chunk, and not the rest. */
+/** What notes.html loads. A phone that shows a ballot gets no other code. */
 const BALLOT = /\/notes\.html$|\/(en|ko)\/(index|initial|lazy)\.ts$/;
 const PAGES = /\.html$/;
 const WORKERS = /\/src\/(hosts\/worker\/|app\/.*[.-])worker\.ts$/;
@@ -49,13 +49,13 @@ function plan(graph: ModuleGraph): Plan {
   const names = new Map<string, string>();
   for (const [name, roots] of Object.entries(EARLY_CHUNKS))
     for (const id of graph.loadedBy(graph.find(roots))) {
-      const isShared = hostsOf(id) === 'both';
-      names.getOrInsert(id, isShared ? `${name}.shared` : name === 'page' && ballot.has(id) ? 'common' : name);
+      const use = (name === 'page' || name === 'simulation') && ballot.has(id) ? 'common' : name;
+      names.getOrInsert(id, hostsOf(id) === 'both' ? `${use}.shared` : use);
     }
 
   const early = new Set(names.keys());
-  const lesson = graph.loadedBy(graph.find(LESSON)).difference(early);
-  const loads = [...graph.lazyModules(), ...graph.find(PAGES)]
+  const lesson = graph.loadedBy(graph.find(LESSON)).difference(early).difference(ballot);
+  const loads = [...graph.lazyModules()]
     .map((id) => graph.loadedBy([id], early))
     .filter((load) => !load.isDisjointFrom(lesson));
   const code = [...lesson].filter((id) => !id.endsWith('.css'));

@@ -32,7 +32,7 @@ test('nothing imports from a file that a worker begins with', () => {
 
 test("notes.html, which a class opens on its phones, doesn't load the main page's code", () => {
   expect(scripts.map(({ name }) => name)).toContainEqual(expect.stringMatching(/^page-/));
-  expect(readFileSync(join(dist, 'notes.html'), 'utf8')).not.toContain('assets/page-');
+  expect(readFileSync(join(dist, 'notes.html'), 'utf8')).not.toMatch(/assets\/(page|simulation|lesson)[.-]/);
 });
 
 const server = readdirSync(join(dist, '../server'))
