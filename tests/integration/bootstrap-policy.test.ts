@@ -30,7 +30,7 @@ test('every binding binds to a role that is there', () => {
       ]).toEqual([object.metadata.name, true]);
 });
 
-test.each(controllers.filter(({ account }) => account !== '').map(({ account }) => account))(
+test.each(controllers.map(({ name, account = name }) => account).filter((account) => account !== ''))(
   'the controller %s has its role, bound to its account',
   (account) => {
     const name = `system:controller:${account}`;

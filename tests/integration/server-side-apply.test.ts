@@ -37,6 +37,7 @@ const resourceOf: Readonly<Record<string, string>> = {
   ConfigMap: 'configmaps',
   Deployment: 'deployments',
   Service: 'services',
+  ServiceAccount: 'serviceaccounts',
   Pod: 'pods',
   Backend: 'backends',
 };
