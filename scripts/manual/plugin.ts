@@ -22,7 +22,10 @@ export const manual: Plugin = {
     const pieces = JSON.stringify(built).split(IMAGE_PATH);
     const imports: string[] = [];
     for (let at = 1; at < pieces.length; at += 2) {
-      imports.push(`import image${at} from ${JSON.stringify(await webpOf(join(root, pieces[at]!)))};`);
+      const png = join(root, pieces[at]!);
+      // Converting takes a second for each image, and `npm start` serves them to the same computer.
+      const image = this.environment.config.mode === 'page' ? png : await webpOf(png);
+      imports.push(`import image${at} from ${JSON.stringify(image)};`);
       pieces[at] = `" + image${at} + "`;
     }
     return `${imports.join('\n')}\nexport default ${pieces.join('')};`;
