@@ -81,18 +81,14 @@ export const PAGE_ONLY = /^src[\\/](app|manual|features[\\/][^\\/]+[\\/](page|te
 /**
  * Vite's `define` for the build ID that sessions and hand-ins record. It hashes the code that replays and grades them,
  * so the site and the package agree on any system, and a change to the docs or the interface keeps it.
- * @returns {{ KUBEGLASS_BUILD: string, KUBEGLASS_VERSION: string }}
+ * @returns {{ KUBEGLASS_BUILD: string }}
  */
 export function defineBuild(folder = root) {
   const hash = createHash('sha256');
   const files = filesUnder(folder, 'src').filter((file) => /\.(ts|json)$/.test(file) && !PAGE_ONLY.test(file));
   for (const file of files.map((path) => path.replaceAll('\\', '/')).sort())
     hash.update(`${file}\0${readFileSync(join(folder, file), 'utf8').replaceAll('\r\n', '\n')}\0`);
-  const { version } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'));
-  return {
-    KUBEGLASS_BUILD: JSON.stringify(hash.digest('hex').slice(0, 8)),
-    KUBEGLASS_VERSION: JSON.stringify(version),
-  };
+  return { KUBEGLASS_BUILD: JSON.stringify(hash.digest('hex').slice(0, 8)) };
 }
 
 /** A hash of the files' names and contents. */

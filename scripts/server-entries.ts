@@ -21,6 +21,7 @@ export const serverEntries: Plugin = {
   apply: 'build',
   enforce: 'pre',
   config: () => ({
+    // A build for browsers would replace `process.env` with an empty object.
     environments: { client: { keepProcessEnv: true } },
     define: { 'process.env.NODE_ENV': '"production"' },
     // For a browser, this package has only a stub.

@@ -11,7 +11,7 @@ export function replaceWorkers(code: string, id: string, replace: (entry: string
 }
 
 /** The modules of the page that start a worker. */
-export const startsWorker = { id: /\/src\/(?!hosts\/node\/).*\.tsx?$/, code: 'new Worker(' };
+export const startsWorker = { id: { include: /\.tsx?$/, exclude: /\/src\/hosts\/node\// }, code: 'new Worker(' };
 
 const PRELOAD_HELPER = '\0vite/preload-helper.js';
 

@@ -9,6 +9,9 @@ import { styleNonce } from '../../src/app/ui/style-nonce.ts';
 import { dist } from '../fresh-build.mjs';
 import { bundleScripts } from './scripts.ts';
 
+const DAMAGED_STYLE =
+  '.damaged{display:grid;gap:12px;max-width:36rem;margin:20vh auto;padding:24px}.damaged h1{font-size:1.5rem}';
+
 const read = (name: string): string => readFileSync(join(dist, name), 'utf8');
 
 /** In a script element, `</script` and `<!--` end the element or change how it is parsed. */
@@ -38,8 +41,8 @@ const html = `<!doctype html>
 <meta name="referrer" content="no-referrer">
 <link rel="icon" href="data:image/svg+xml;base64,${btoa(read('favicon.svg'))}">
 <title>Kubeglass</title>
-<style nonce="${styleNonce}">${page.style}</style>
-<template id="damaged"><main>
+<style nonce="${styleNonce}">${page.style}${DAMAGED_STYLE}</style>
+<template id="damaged"><main class="damaged">
 <h1>This file is incomplete or damaged</h1>
 <p>Download or copy it again. Your saved work isn't affected.</p>
 <p lang="ko">파일이 불완전하거나 손상되었습니다. 다시 내려받거나 복사하세요. 저장된 작업에는 영향이 없습니다.</p>

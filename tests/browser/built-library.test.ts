@@ -1,4 +1,4 @@
-import { cpSync } from 'node:fs';
+import { cpSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { samplesOf } from '../released/artefacts.ts';
@@ -28,12 +28,26 @@ const RELEASED_RESULTS = {
   errors: ['nodes[0].cpu', 'node-9', 'duration'].map((cause) => expect.stringContaining(cause)),
 };
 
-// The library imports chunks of the page's build, which can come to depend on a browser.
-test('the packaged library runs in Node.js without other packages, also for a released script', async () => {
+/** A folder with the parts of the package that run in Node.js. They share chunks with the page. */
+async function withPackage(): Promise<string> {
   await sh(repository, process.execPath, 'scripts/package.mjs');
   const folder = emptyFolder();
-  for (const part of ['package.json', 'server', 'dist/assets'])
+  for (const part of ['package.json', 'bin', 'server', 'dist/assets'])
     cpSync(join(repository, part), join(folder, 'node_modules/kubeglass', part), { recursive: true });
+  return folder;
+}
+
+test('the packaged command checks a manifest without other packages', async () => {
+  const folder = await withPackage();
+  const container = { name: 'web', image: 'nginx:1.27' };
+  const pod = { apiVersion: 'v1', kind: 'Pod', metadata: { name: 'web' }, spec: { containers: [container] } };
+  writeFileSync(join(folder, 'pod.json'), JSON.stringify(pod));
+  const printed = await sh(folder, process.execPath, 'node_modules/kubeglass/bin/kubeglass.mjs', 'check', 'pod.json');
+  expect(printed).toContain('Passed');
+});
+
+test('the packaged library runs in Node.js without other packages, also for a released script', async () => {
+  const folder = await withPackage();
   const printed = await sh(folder, process.execPath, '--input-type=module', '--eval', SCRIPT);
   expect(printed).toBe('deployment.apps/web created\n');
   cpSync(samplesOf('7c079287').released('script.mjs'), join(folder, 'script.mjs'));

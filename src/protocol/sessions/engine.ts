@@ -3,13 +3,11 @@ import type { Engine } from './session-file.ts';
 
 /** Written in by the bundler: see `defineBuild` in scripts/fresh-build.mjs. Unbundled code has none. */
 declare const KUBEGLASS_BUILD: string | undefined;
-/** The bundler writes this in too, so that it can leave out the rest of package.json. */
-declare const KUBEGLASS_VERSION: string | undefined;
 
 /** Identifies this program in what it saves. A site can deploy many builds under one version. */
 export const thisEngine: Engine = {
   name: 'kubeglass',
-  version: typeof KUBEGLASS_VERSION === 'string' ? KUBEGLASS_VERSION : manifest.version,
+  version: manifest.version,
   ...(typeof KUBEGLASS_BUILD === 'string' && { build: KUBEGLASS_BUILD }),
 };
 
