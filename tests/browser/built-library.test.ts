@@ -43,7 +43,7 @@ test('the packaged command checks a manifest without other packages', async () =
   const pod = { apiVersion: 'v1', kind: 'Pod', metadata: { name: 'web' }, spec: { containers: [container] } };
   writeFileSync(join(folder, 'pod.json'), JSON.stringify(pod));
   const printed = await sh(folder, process.execPath, 'node_modules/kubeglass/bin/kubeglass.mjs', 'check', 'pod.json');
-  expect(printed).toContain('Passed');
+  expect(printed).toMatch(/1 Ready pod[^]*No mistakes found/);
 });
 
 test('the packaged library runs in Node.js without other packages, also for a released script', async () => {
