@@ -28,7 +28,7 @@ const LESSON =
 const BALLOT = /\/notes\.html$|\/(en|ko)\/(index|initial|lazy)\.ts$/;
 const PAGES = /\.html$/;
 const WORKERS = /\/src\/(hosts\/worker\/|app\/.*[.-])worker\.ts$/;
-const WITHOUT_WINDOW = /\/src\/(hosts\/(worker\/worker|node\/cli)|library\/index)\.ts$/;
+const NODE = /\/src\/(hosts\/node\/cli|library\/index)\.ts$/;
 /** These start the page or the worker when they run, so they stay in their entries' chunks. */
 const STARTERS = /\.html$|\/src\/(main\.tsx$|hosts\/worker\/)/;
 
@@ -42,7 +42,8 @@ interface Plan {
 
 function plan(graph: ModuleGraph): Plan {
   const inPage = graph.reachableFrom(graph.find(PAGES));
-  const headless = graph.reachableFrom(graph.find(WITHOUT_WINDOW));
+  const inWorker = graph.reachableFrom(graph.find(WORKERS));
+  const headless = inWorker.union(graph.reachableFrom(graph.find(NODE)));
   const ballot = graph.loadedBy(graph.find(BALLOT));
   // A worker can't run the page's modules, and the page shouldn't have to compile the simulation.
   const hostsOf = (id: string): string => (!headless.has(id) ? 'page' : inPage.has(id) ? 'both' : 'headless');
@@ -65,7 +66,7 @@ function plan(graph: ModuleGraph): Plan {
     for (const id of modules) names.set(id, `lesson.${index}`);
 
   for (const id of graph.find(STARTERS)) names.delete(id);
-  return { names, headless, inBrowser: inPage.union(graph.reachableFrom(graph.find(WORKERS))) };
+  return { names, headless, inBrowser: inPage.union(inWorker) };
 }
 
 /** Decides which chunk a module goes into, and whether the chunk is for `assets/` or only for `server/`. */

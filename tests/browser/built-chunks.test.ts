@@ -68,6 +68,12 @@ test('chunks import only each other, and not in a circle', () => {
   expect([...imports.keys()].filter((name) => importsOf(name).has(name))).toEqual([]);
 });
 
+test("no worker loads the page's code", () => {
+  const loaded = workerEntries().flatMap((entry) => [...importsOf(entry)]);
+  expect(loaded).toContainEqual(expect.stringMatching(/^simulation-/));
+  expect(loaded).not.toContainEqual(expect.stringMatching(/^(page|common)-.{8}\.js/));
+});
+
 test("no chunk loads both the page's code and the simulation", () => {
   const loadsBoth = (name: string): boolean =>
     [/^page-.{8}\.js/, /^simulation-.{8}\.js/].every((part) =>
