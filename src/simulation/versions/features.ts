@@ -73,6 +73,8 @@ export const features = {
   AmbiguousCIDRWarning: '1.33',
   /** `kubectl autoscale` creates an autoscaling/v2 object. */
   AutoscaleV2: '1.33',
+  /** The event of a probe that can't be run says "errored and resulted in unknown state". */
+  ProbeErrorState: '1.33',
 
   // A real v1.34.3 has the rest of the v1.34 rows and v1.32.13 doesn't. Some of them may date from v1.33.
   /** Validation errors show values as JSON instead of Go syntax, and changes as a unified diff. */
@@ -118,6 +120,8 @@ export const features = {
 
   /** metrics.k8s.io has the version v1. */
   MetricsV1: '1.37',
+  /** The error for a probe's unknown port name says "not found", instead of being that of parsing a number. */
+  PortNameNotFound: '1.37',
   /** The scheduler no longer says "no new claims to deallocate". The version is inferred from kubernetes#140222's date. */
   QuietClaimsPostFilter: '1.37',
 
