@@ -1,4 +1,11 @@
-import type { MachineRecord, ObjectRecord, Amounts } from '../protocol/index.ts';
+import {
+  type Amounts,
+  enforcesPolicies,
+  inspectionOf,
+  type MachineRecord,
+  type ObjectRecord,
+  type Topology,
+} from '../protocol/index.ts';
 import { groupBy, memoized } from '../protocol/collections.ts';
 import { type Condition, conditionOf } from './objects.ts';
 import type { Tone } from './pod-status.ts';
@@ -94,4 +101,12 @@ export function isProxyDown(world: World, node: string): boolean {
   const proxy = `${node}/kube-proxy`;
   if ((world.get('actors', proxy)?.state ?? 'running') !== 'running') return true;
   return isCut(world, (a, b) => [node, proxy].includes(a) && /kube-apiserver$|^\*$/.test(b));
+}
+
+/** Whether the cluster's own network plugin enforces NetworkPolicies, or one that was installed does so on a node. */
+export function arePoliciesEnforced(world: World, topology: Topology | null): boolean {
+  if (enforcesPolicies(topology)) return true;
+  const hasAgent = (key: string): boolean =>
+    inspectionOf(world.get('actors', `${key.slice('nodes/'.length)}/cni`), 'cni')?.policies !== undefined;
+  return !topology?.hollow && world.byResource.keys('nodes').some(hasAgent);
 }

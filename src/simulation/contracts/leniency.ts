@@ -112,6 +112,8 @@ export const removedInRevision = {
 
   /** `base64` and the digests take most bytes that aren't UTF-8 for Latin-1 text, so derived passwords stay the same. */
   encodesBytesAsText: 9,
+  /** Calico's manifests install a network plugin that enforces no NetworkPolicy. */
+  installsCalicoAsFlannel: 9,
 } as const;
 
 /** A session's revision, and the earlier behaviors that it has. An empty object stands for the current rules. */

@@ -104,7 +104,7 @@ export const panels = {
       unlisted: "It has no ready endpoints. A Ready pod matches, but the EndpointSlice controller hasn't added it.",
       nobody: 'It has no ready endpoints, because no Ready pod matches its selector.',
       ignored:
-        "It isn't enforced. This cluster uses the “bridge” network plugin, which ignores NetworkPolicies, as flannel does. To enforce them, choose the “policy” plugin under “Build a cluster”.",
+        "It isn't enforced. This cluster uses the “bridge” network plugin, which ignores NetworkPolicies, as flannel does. To enforce them, install Calico, or choose the “policy” plugin under “Build a cluster”.",
       enforced_one: 'It is enforced for {{count}} pod.',
       enforced_other: 'It is enforced for {{count}} pods.',
       bound: "It's bound to the volume {{volume}}.",

@@ -108,7 +108,7 @@ export const panels: Translation<typeof english> = {
         'Ready 엔드포인트가 없습니다. 일치하는 Ready 파드가 있지만 EndpointSlice 컨트롤러가 아직 추가하지 않았습니다.',
       nobody: '셀렉터와 일치하는 Ready 파드가 없어 Ready 엔드포인트가 없습니다.',
       ignored:
-        '적용되지 않습니다. 이 클러스터의 “bridge” 네트워크 플러그인은 flannel처럼 네트워크폴리시를 무시합니다. 적용하려면 “클러스터 만들기”에서 “policy” 플러그인을 선택하세요.',
+        '적용되지 않습니다. 이 클러스터의 “bridge” 네트워크 플러그인은 flannel처럼 네트워크폴리시를 무시합니다. 적용하려면 Calico를 설치하거나 “클러스터 만들기”에서 “policy” 플러그인을 선택하세요.',
       enforced_one: '파드 {{count}}개에 적용됩니다.',
       enforced_other: '파드 {{count}}개에 적용됩니다.',
       bound: '볼륨 {{volume}}에 바인딩되었습니다.',

@@ -1,5 +1,6 @@
 import { useStore } from 'zustand';
-import { enforcesPolicies, type ReachSide } from '../../../protocol/index.ts';
+import type { ReachSide } from '../../../protocol/index.ts';
+import { arePoliciesEnforced } from '../../../read-cluster/nodes.ts';
 import { splitObjectKey } from '../../../read-cluster/objects.ts';
 import { nodeNameOf } from '../../../read-cluster/pods.ts';
 import { useDetails } from '../../kit/components/inside/useDetails.ts';
@@ -17,10 +18,9 @@ const MOST_NAMED = 8;
  * network plugin that enforces it.
  */
 export function Reach({ target: { kind, key } }: { readonly target: Target }) {
-  const topology = useStore(store().playback, (state) => state.topology);
+  const isEnforced = useStore(store().playback, ({ topology }) => arePoliciesEnforced(store().world, topology));
   const record = useStore(store().world.cell('objects', key));
-  if (kind !== 'object' || !record || !topology) return null;
-  const isEnforced = enforcesPolicies(topology);
+  if (kind !== 'object' || !record) return null;
   if (key.startsWith('networkpolicies/')) return isEnforced ? null : <Enforce />;
   const node = key.startsWith('pods/') && !record.object['spec']?.hostNetwork ? nodeNameOf(record) : undefined;
   return isEnforced && node ? <PodReach pod={key} node={node} /> : null;

@@ -1,13 +1,7 @@
 import { useMemo } from 'react';
 import { useStore } from 'zustand';
-import {
-  enforcesPolicies,
-  copiesOf,
-  inspectionOf,
-  type MarkRecord,
-  type ObjectRecord,
-} from '../../../protocol/index.ts';
-import { isPoweredOff, pressuresOf } from '../../../read-cluster/nodes.ts';
+import { copiesOf, inspectionOf, type MarkRecord, type ObjectRecord } from '../../../protocol/index.ts';
+import { arePoliciesEnforced, isPoweredOff, pressuresOf } from '../../../read-cluster/nodes.ts';
 import {
   conditionOf,
   isReady,
@@ -147,7 +141,7 @@ const reads: Readonly<Record<string, Read>> = {
   },
   networkpolicies: (policy, t) => {
     const { topology } = store().playback.getState();
-    if (!enforcesPolicies(topology)) return { text: t('explain.now.ignored'), tone: 'bad' };
+    if (!arePoliciesEnforced(store().world, topology)) return { text: t('explain.now.ignored'), tone: 'bad' };
     const count = objectsOf(store().world, 'pods').filter((pod) => selects(policy, pod)).length;
     return { text: t('explain.now.enforced', { count }), tone: 'ok' };
   },

@@ -1,6 +1,6 @@
 import { useState } from 'react';
 import { useStore } from 'zustand';
-import { enforcesPolicies } from '../../../protocol/index.ts';
+import { arePoliciesEnforced } from '../../../read-cluster/nodes.ts';
 import { useTexts } from '../../i18n/index.ts';
 import { store, voidsStorm } from '../../state/index.ts';
 import { copyText, Icon, IconButton } from '../../ui/index.ts';
@@ -16,7 +16,7 @@ export function BuildPanel({ sheet }: RailPanelProps) {
   const { t } = useTexts('rail');
   const { draggedItem, grab, wasDragged } = useDragOnto();
   const inStorm = useStore(store().playback, voidsStorm('traffic'));
-  const isEnforced = useStore(store().topology, enforcesPolicies);
+  const isEnforced = useStore(store().playback, ({ topology }) => arePoliciesEnforced(store().world, topology));
   const effect = (id: BuildActionId): string =>
     t(id === 'networkpolicy' && !isEnforced ? 'notEnforced' : `plants.${id}`);
   const put = (id: BuildActionId, at?: Element): void => {

@@ -1,9 +1,9 @@
 import { memo, useContext, useMemo, useState, type CSSProperties } from 'react';
 import { useStore } from 'zustand';
-import { enforcesPolicies, type ObjectRecord } from '../../../protocol/index.ts';
+import { enforcesPolicies, inspectionOf, type ObjectRecord } from '../../../protocol/index.ts';
 import { isTerminating } from '../../../read-cluster/objects.ts';
 import { describePod, podStatusOf } from '../../../read-cluster/pod-status.ts';
-import { isStaticPod } from '../../../read-cluster/pods.ts';
+import { isStaticPod, nodeNameOf } from '../../../read-cluster/pods.ts';
 import type { PodMark } from '../../kit/attachments/index.ts';
 import { isRelated } from '../../kit/attachments/related.ts';
 import { type Cell, refersTo, useAppStore, type World } from '../../state/index.ts';
@@ -51,7 +51,7 @@ export interface PodButtonProps {
 /** A pod on its node. Its color is its workload's, and its shape shows its state. */
 export const PodButton = memo(function PodButton(props: PodButtonProps) {
   const { podKey, size, x, y, width, height, lost, gone, first, mark, note, t } = props;
-  const { world, selection, highlight, topology } = useAppStore();
+  const { world, selection, highlight } = useAppStore();
   const record = useDrawnRecord(podKey, note);
   const isAbsent = note?.transit === 'arriving' || note?.transit === 'away';
   const part = useGuideClass(podKey);
@@ -69,11 +69,11 @@ export const PodButton = memo(function PodButton(props: PodButtonProps) {
     motionFor,
   );
   const load = usePodLoad(world, podKey, lost === 'dead');
+  const isSigned = useIsGuarded(record);
   if (!record) return null;
   const view = podStatusOf(record);
   const notes = (view.isStandIn ? `, ${t('pod.standIn')}` : '') + (load ? `, ${describeLoad(load)}` : '');
   const hasBadges = !still && (size === 'large' || size === 'card');
-  const isSigned = enforcesPolicies(topology.getState());
   const place: CSSProperties = { width, height, marginLeft: x, marginTop: y };
   const className = classNames(
     `pod pod--${size} tone--${view.tone} nopan`,
@@ -174,4 +174,14 @@ function lasting<T>(cell: Cell<T | undefined>): Cell<T | undefined> {
   let last: T | undefined;
   const getState = (): T | undefined => (last = cell.getState() ?? last);
   return { ...cell, getState, getInitialState: getState };
+}
+
+/** Whether NetworkPolicies are enforced on the pod's node. */
+function useIsGuarded(pod: ObjectRecord | undefined): boolean {
+  const { world, topology } = useAppStore();
+  const plugin = world.cell('actors', `${pod && nodeNameOf(pod)}/cni`);
+  return useStore(
+    plugin,
+    (cni) => enforcesPolicies(topology.getState()) || inspectionOf(cni, 'cni')?.policies !== undefined,
+  );
 }

@@ -1,5 +1,6 @@
 // A grid of who may connect to whom: a row for each client pod, and a column for each port behind a Service.
-import { enforcesPolicies, type ObjectRecord } from '../../../protocol/index.ts';
+import type { ObjectRecord } from '../../../protocol/index.ts';
+import { arePoliciesEnforced } from '../../../read-cluster/nodes.ts';
 import { nameIn, objectsOf } from '../../../read-cluster/objects.ts';
 import { translate } from '../../i18n/index.ts';
 import { nameParts } from '../../../read-cluster/pod-names.ts';
@@ -35,10 +36,11 @@ const labelOf = ({ service, port }: Destination): string => `${service === DNS ?
 function drawCell(sheet: Sheet, { world, topology }: Snapshot, client: ObjectRecord, to: Destination, box: Rect): void {
   const t = translate('networkView');
   if (isOnlyItself(world, client, to)) return sheet.shape('box', box, { fill: 'well', radius: 6 });
-  const ends = enforcesPolicies(topology) ? blockedAt(world, client, to) : [];
+  const ends = arePoliciesEnforced(world, topology) ? blockedAt(world, client, to) : [];
   const tone = ends.length > 0 ? 'bad' : 'ok';
   const verdict = t(ends.length > 0 ? 'policy.blocked' : 'policy.allowed');
-  const policies = enforcesPolicies(topology) && ends.length === 0 ? allowedBy(world, client, to).join(', ') : '';
+  const policies =
+    arePoliciesEnforced(world, topology) && ends.length === 0 ? allowedBy(world, client, to).join(', ') : '';
   const reason = ends.join(', ');
   const name = `${nameParts(client).workload} → ${labelOf(to)}`;
   const description = reason ? `${verdict} (${reason})` : verdict;
@@ -96,7 +98,7 @@ function unmatchedWarning(world: World, policy: ObjectRecord): string | undefine
 /** A policy with the pods that it applies to, and a warning about a selector that matches none. */
 function tableOf({ world, topology }: Snapshot, policy: ObjectRecord): Table {
   const t = translate('networkView');
-  const table = policyTable(policy, enforcesPolicies(topology));
+  const table = policyTable(policy, arePoliciesEnforced(world, topology));
   const labels = selectorText(policy.object['spec'].podSelector ?? {}) || t('policy.allPods');
   const warning = table.warning ?? unmatchedWarning(world, policy);
   return { ...table, rows: [{ text: t('policy.appliesTo', { labels }) }, ...table.rows], warning };

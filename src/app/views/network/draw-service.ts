@@ -1,6 +1,7 @@
 // The ways in to a Service, the Service, and each node's rules and pods for it.
 import { Boxes } from 'lucide-react';
-import { enforcesPolicies, type ObjectRecord } from '../../../protocol/index.ts';
+import type { ObjectRecord } from '../../../protocol/index.ts';
+import { arePoliciesEnforced } from '../../../read-cluster/nodes.ts';
 import { nameIn, objectsOf, splitObjectKey } from '../../../read-cluster/objects.ts';
 import { selects } from '../../../read-cluster/selectors.ts';
 import { translate } from '../../i18n/index.ts';
@@ -233,7 +234,7 @@ function factsOf(snapshot: Snapshot, key: string): ServiceFacts {
   const endpoints = largeCluster.exists ? undefined : endpointsOf(world, key);
   const pods = (endpoints ?? []).flatMap(({ pod }) => world.object(pod) ?? []);
   const policies = objectsOf(world, 'networkpolicies').filter((policy) => pods.some((pod) => selects(policy, pod)));
-  const isEnforced = enforcesPolicies(topology);
+  const isEnforced = arePoliciesEnforced(world, topology);
   const nodes =
     endpoints && !isAboutEndpoints(snapshot) ? nodesOf(snapshot, key, endpoints, isEnforced ? policies : []) : [];
   const slice = endpoints && isAboutEndpoints(snapshot) ? sliceTable(snapshot, key, endpoints) : undefined;

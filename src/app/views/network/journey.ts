@@ -1,12 +1,12 @@
 // Turns a traced request into the stations that it passed and the steps that explain them.
 import {
   isServiceIp,
-  enforcesPolicies,
   type FollowedPacket,
   type FollowedRequest,
   type PacketHop,
   type PacketRefusal,
 } from '../../../protocol/index.ts';
+import { arePoliciesEnforced } from '../../../read-cluster/nodes.ts';
 import { keyOf, nameIn } from '../../../read-cluster/objects.ts';
 import { nodeNameOf } from '../../../read-cluster/pods.ts';
 import { selects } from '../../../read-cluster/selectors.ts';
@@ -219,7 +219,7 @@ class JourneyBuilder {
     // TCP retransmits, so a packet that was dropped at first may have passed later.
     const blocked = packet.outcome === 'open' ? undefined : packet.hops.map(({ stopped }) => stopped).find(isOurs);
     const verdict = blocked ?? packet.hops.flatMap(({ allowed = [] }) => allowed).find(isOurs);
-    const isEnforced = enforcesPolicies(this.snapshot.topology);
+    const isEnforced = arePoliciesEnforced(this.snapshot.world, this.snapshot.topology);
     const tables = past
       .all('networkpolicies')
       .filter((policy) => own.pod && selects(policy, own.pod) && !own.tables.some(({ key }) => key === keyOf(policy)))

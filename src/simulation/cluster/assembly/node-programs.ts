@@ -5,6 +5,7 @@ import {
   type RuntimeName,
   type Topology,
 } from '../../../protocol/scenarios/topology.ts';
+import { enforceWhileRunning } from '../../components/cni/policy/agent.ts';
 import { cniProgram } from '../../components/cni/program.ts';
 import type { ContainerdOptions } from '../../components/containerd/options.ts';
 import { containerdProgram } from '../../components/containerd/program.ts';
@@ -118,7 +119,7 @@ export function nodePrograms(
         instant: topology.hollow,
         imageOverride,
         programExtension: (role) => standIns.table?.find(role).extension,
-        ...containerOptions(dependencies, connect, find(component)),
+        ...containerOptions(dependencies, connect, find(component), find('cni')),
         ...(kubeadmComponents ? bareRuntime(kubeadmComponents, own) : {}),
       }),
     ],
@@ -164,6 +165,7 @@ const containerOptions = (
   { registry, programs, podCidr, kubelet, aggregated, students }: NodeDependencies,
   connect: Connect,
   runtime: () => Actor,
+  cni: () => Actor,
 ): Omit<ContainerdOptions, 'cni' | 'nodeName'> => ({
   registry: () => registry,
   podCidr: podCidr(),
@@ -181,7 +183,9 @@ const containerOptions = (
             listen(() => ({ outcome: 'open', http: { status: 200, body: 'ok' } }));
           return metricsServerInPod({ server: connect(runtime), kubelet }, aggregated);
         }
-      : (name === 'coredns' ? coreDnsServer : daemonsModule.get().daemonOf(name))?.(connect(runtime)),
+      : (name === 'coredns' ? coreDnsServer : daemonsModule.get().daemonOf(name))?.(connect(runtime), (client) =>
+          enforceWhileRunning(cni(), client),
+        ),
 });
 
 /** The additional options of a container runtime on a bare machine. */

@@ -263,6 +263,11 @@ const examples: Readonly<Record<string, Example>> = {
   },
   misreadsLoginFlags: succeeds('true | docker login -u you -p -'),
   encodesBytesAsText: { line: "printf '\\303A' | base64", works: 'w4NB' },
+  installsCalicoAsFlannel: {
+    on: 'latest',
+    line: `kubectl run guarded --image=nginx; kubectl apply -f https://docs.projectcalico.org/manifests/calico.yaml; echo '{"apiVersion": "networking.k8s.io/v1", "kind": "NetworkPolicy", "metadata": {"name": "deny"}, "spec": {"podSelector": {"matchLabels": {"run": "guarded"}}}}' | kubectl apply -f -; kubectl run visitor --image=busybox -- sleep 1d; sleep 45; kubectl exec visitor -- wget -qO- -T 2 $(kubectl get pod guarded -o jsonpath='{.status.podIP}')`,
+    works: 'Welcome to nginx',
+  },
   ignoresEtcdDataDirectory: {
     line: 'etcdctl snapshot save a.db; kubectl create cm late; etcdutl snapshot restore a.db --data-dir=new; sleep 30; kubectl get cm late 2>&1',
     works: 'NotFound',

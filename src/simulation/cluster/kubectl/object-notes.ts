@@ -1,8 +1,10 @@
 import { enforcesPolicies, type Topology } from '../../../protocol/scenarios/topology.ts';
 import type { KubeObject } from '../../apimachinery/meta.ts';
+import { policyAgentOn } from '../../components/cni/policy/agent.ts';
 import { kubeglassNote } from '../../contracts/support.ts';
 import { findLaterKind } from '../../kinds/later-kind-names.ts';
 import { features, type Release } from '../../versions/index.ts';
+import type { Assembly } from '../assembly/assembly.ts';
 import { fieldNotes } from './field-notes.ts';
 import { ingressNotes } from '../../userland/ingress-nginx/support.ts';
 
@@ -67,18 +69,20 @@ export const objectNotes = (object: KubeObject, release: Release): string[] =>
   sources.flatMap((source) => source(object, release));
 
 /** The inspector has its own explanation of this. */
-const policyNotes = ({ kind }: KubeObject, topology: Topology): string[] =>
-  kind === 'NetworkPolicy' && !enforcesPolicies(topology)
+const policyNotes = ({ kind }: KubeObject, topology: Topology, { hosts }: Assembly): string[] =>
+  kind === 'NetworkPolicy' &&
+  !enforcesPolicies(topology) &&
+  ![...hosts.values()].some(({ machine }) => policyAgentOn(machine))
     ? [
         kubeglassNote(
-          `this cluster's network plugin ignores NetworkPolicies, as Flannel does. To enforce them, choose the "policy" network plugin under "Build a cluster".`,
+          `this cluster's network plugin ignores NetworkPolicies, as Flannel does. To enforce them, install Calico, or choose the "policy" network plugin under "Build a cluster".`,
         ),
       ]
     : [];
 
 /** The part of kubectl's context that adds its notes, and those on the objects that it writes, to `notes`. */
-export const collectNotes = (notes: Set<string>, topology: Topology, release: Release) => ({
+export const collectNotes = (notes: Set<string>, topology: Topology, assembly: Assembly, release: Release) => ({
   onNote: (note: string): void => void notes.add(note),
   onWritten: (object: KubeObject): void =>
-    [...objectNotes(object, release), ...policyNotes(object, topology)].forEach((note) => notes.add(note)),
+    [...objectNotes(object, release), ...policyNotes(object, topology, assembly)].forEach((note) => notes.add(note)),
 });

@@ -40,25 +40,32 @@ const published: readonly (readonly [address: string, text: (engine: Engine) => 
     ({ leniency }) => metricsServerManifest + (leniency.ignoresApiExtensions ? '' : `---\n${metricsApiManifest}`),
     'metrics-server',
   ],
-  [String.raw`${CALICO}/(calico(-vxlan|-typha)?|canal)\.yaml`, () => calicoManifest('kube-system'), 'Calico'],
+  [
+    String.raw`${CALICO}/(calico(-vxlan|-typha)?|canal)\.yaml`,
+    ({ leniency }) => calicoManifest('kube-system', leniency),
+    'Calico',
+  ],
   [String.raw`${CALICO}/(tigera-operator)\.yaml`, () => namespaceManifest('tigera-operator'), 'the Tigera operator'],
   [
     String.raw`${CALICO}/custom-resources\.yaml`,
-    () => `${namespaceManifest('calico-system')}---\n${calicoManifest('calico-system')}`,
+    ({ leniency }) => `${namespaceManifest('calico-system')}---\n${calicoManifest('calico-system', leniency)}`,
     'Calico',
   ],
   [String.raw`pkgs\.k8s\.io/.*/Release\.key`, () => RELEASE_KEY],
 ];
 
-function noteOn(name: string, topology: Topology | undefined): string {
+function noteOn(name: string, { leniency }: Engine, topology: Topology | undefined): string {
   const note = `Kubeglass note: this URL isn't fetched. Kubeglass uses its built-in equivalent of ${name}.`;
   if (name === 'the Tigera operator') return `${note} It's only a namespace: apply custom-resources.yaml next.`;
   if (name === 'metrics-server' && topology?.bare)
     return `${note} It doesn't check the kubelets' certificates. On a real kubeadm cluster, it stays unready with an x509 error until you add --kubelet-insecure-tls.`;
+  if (name === 'Flannel' && enforcesPolicies(topology))
+    return `${note} Flannel ignores NetworkPolicies, but this cluster's own network plugin still enforces them.`;
   if (name !== 'Calico') return note;
-  const policies = enforcesPolicies(topology)
-    ? ''
-    : ` It doesn't enforce NetworkPolicies: for that, choose the "policy" network plugin under "Build a cluster".`;
+  const policies =
+    enforcesPolicies(topology) || !(leniency.installsCalicoAsFlannel || topology?.hollow)
+      ? ''
+      : ` It doesn't enforce NetworkPolicies: for that, choose the "policy" network plugin under "Build a cluster".`;
   return `${note}${topology?.bare ? ' It needs kubeadm init --pod-network-cidr.' : ''}${policies}`;
 }
 
@@ -66,7 +73,7 @@ function noteOn(name: string, topology: Topology | undefined): string {
 export function publishedManifest(url: string, engine: Engine, topology?: Topology): Download | undefined {
   const address = url.replace(/^https?:\/\//, '').replace(/[?#].*$/, '');
   const [, text, name] = published.find(([pattern]) => new RegExp(`^${pattern}$`).test(address)) ?? [];
-  return text && { text: text(engine), ...(name === undefined ? {} : { note: noteOn(name, topology) }) };
+  return text && { text: text(engine), ...(name === undefined ? {} : { note: noteOn(name, engine, topology) }) };
 }
 
 /** For kubectl outside a terminal, such as in a pod, where nothing is fetched. */

@@ -1,5 +1,6 @@
 import { MAX_DETAILED_NODES } from '../../../protocol/records/fleet.ts';
 import { enforcesPolicies } from '../../../protocol/scenarios/topology.ts';
+import { refuses } from '../../contracts/leniency.ts';
 import { kubeglassNote, notSimulatedNote } from '../../contracts/support.ts';
 import type { Process } from '../../engine/index.ts';
 import { applyStoppedAddons, enableAddon, rememberAddons } from './addons.ts';
@@ -28,8 +29,12 @@ function nodeCount(invocation: Invocation): number {
 
 export function* start(invocation: Invocation): Process<number> {
   const { call, options, cluster } = invocation;
-  if (options.has('cni') && !enforcesPolicies(cluster.topology))
-    call.err(`${kubeglassNote(`this cluster doesn't enforce NetworkPolicies. ${USE_PRESET}`)}\n`);
+  const [cni = '', isEnforced] = [flagValue(options, 'cni'), enforcesPolicies(cluster.topology)];
+  const difference = isEnforced
+    ? 'enforces NetworkPolicies. Leave out --cni.'
+    : `ignores NetworkPolicies. ${USE_PRESET}`;
+  if ((isEnforced ? /^(bridge|flannel|false)$/ : /calico|cilium/).test(cni) && refuses(cluster.engine.leniency, 9))
+    return fail(call, `--cni=${cni} is not simulated in this cluster, whose network plugin ${difference}`);
   const exitCode = yield* startWith(invocation, nodeCount(invocation));
   if (exitCode !== 0) return exitCode;
   // As in minikube, an addon that fails doesn't fail the start.

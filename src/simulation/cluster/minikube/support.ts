@@ -16,11 +16,11 @@ export const globalFlagSupport = new Support({
 });
 
 export const startFlagSupport = flagsOf('start', {
-  implemented: '--addons -n --nodes --keep-context --namespace',
+  implemented: '--addons --cni -n --nodes --keep-context --namespace',
   inert: `-d --driver --vm --vm-driver --force --delete-on-failure --wait --wait-timeout --cache-images --preload
     --embed-certs --interactive --install-addons --insecure-registry --registry-mirror --base-image --image-repository
     --image-mirror-country --iso-url --no-vtx-check --native-ssh --hyperv-* --hyperkit-* --kvm-* --host-* --docker-*
-    --network --network-plugin --cni --enable-default-cni --auto-update-drivers --binary-mirror --disable-coredns-log
+    --network --network-plugin --enable-default-cni --auto-update-drivers --binary-mirror --disable-coredns-log
     --disable-driver-mounts --dns-proxy --force-systemd --nat-nic-type --preload-source --qemu-firmware-path --rosetta
     --socket-vmnet-* --ssh-* --uuid`,
   noted: {

@@ -337,10 +337,11 @@ export class Terminals {
     const client = this.client();
     const { home } = own;
     const notes = new Set<string>();
+    const { topology, assembly, release } = this.callers.cluster();
     const context = {
       client,
       student: this.student,
-      ...collectNotes(notes, this.callers.cluster().topology, this.callers.cluster().release),
+      ...collectNotes(notes, topology, assembly, release),
       download,
       canListen: true,
       serverRelease: this.callers.cluster().assembly.apiserver.release,

@@ -1,10 +1,11 @@
 import type { DetailsOf, InspectionOf } from '../../../protocol/insides/index.ts';
 import type { CniInspection } from '../../../protocol/insides/cni.ts';
+import { Client } from '../../client-go/index.ts';
 import type { CniCall, CniError, CniResult } from '../../contracts/cni.ts';
 import type { Actor, Process, Program } from '../../engine/index.ts';
 import { kernelOf } from '../../linux/index.ts';
 import { type HostLocal, hostLocalOf, rangeText } from './host-local.ts';
-import { PolicyAgent } from './policy/agent.ts';
+import { PolicyAgent, policyAgentOn } from './policy/agent.ts';
 
 interface CniOptions {
   readonly nodeName: string;
@@ -15,6 +16,7 @@ interface CniOptions {
 /** How long creating the veth pair and its routes takes. */
 const ATTACH_US = 12_000;
 const DETACH_US = 6_000;
+const AGENT = { user: 'system:serviceaccount:kube-system:network-policy', userAgent: 'network-policy' };
 
 /**
  * Combines the `bridge` and `host-local` CNI plugins, plus the NetworkPolicy agent if `policyServer` is set. Serves
@@ -24,22 +26,14 @@ export function cniProgram(options: CniOptions): Program {
   return function* (self: Actor): Process<void> {
     const plugin = new BridgePlugin(self, options);
     self.inspect = (): InspectionOf<'cni'> => plugin.inspect();
+    self.details = (topic): DetailsOf<'cni'> | undefined => policyAgentOn(self.machine)?.reachOf(topic);
     self.serve('cni', (body) => plugin.answer(body as CniCall));
-    if (options.policyServer) yield* enforce(self, plugin, options.nodeName, options.policyServer);
+    const { nodeName, policyServer } = options;
+    if (policyServer) yield* new PolicyAgent(self, nodeName, new Client(self, policyServer, AGENT)).run();
   };
 }
 
-function* enforce(self: Actor, plugin: BridgePlugin, nodeName: string, server: () => Actor): Process<void> {
-  const agent = new PolicyAgent(self, nodeName, server);
-  self.inspect = (): InspectionOf<'cni'> => ({ ...plugin.inspect(), policies: agent.policies });
-  self.details = (topic): DetailsOf<'cni'> | undefined => agent.reachOf(topic);
-  plugin.onAddress = (ip, pod) => agent.bind(ip, pod);
-  yield* agent.run();
-}
-
 class BridgePlugin {
-  /** Called when the pod `namespace/name` is assigned an address. */
-  onAddress: ((ip: string, pod: string) => void) | undefined;
   private readonly addresses: HostLocal;
   private subnet = '';
   private readonly self: Actor;
@@ -54,7 +48,8 @@ class BridgePlugin {
   }
 
   inspect(): CniInspection {
-    return { subnet: this.subnet, addresses: this.addresses.used };
+    const agent = policyAgentOn(this.self.machine);
+    return { subnet: this.subnet, addresses: this.addresses.used, ...(agent && { policies: agent.policies }) };
   }
 
   *answer(call: CniCall): Process<CniResult | CniError | null> {
@@ -73,7 +68,7 @@ class BridgePlugin {
         message: `failed to allocate for range 0: no IP addresses available in range set: ${rangeText(this.subnet)}`,
       };
     yield ATTACH_US;
-    this.onAddress?.(ip, pod);
+    policyAgentOn(this.self.machine)?.bind(ip, pod);
     this.self.touch();
     return { ip, interface: 'eth0' };
   }

@@ -23,6 +23,9 @@ const alternatives: ReadonlyMap<string, string> = new Map([
     .split(' ')
     .map((name) => [name, 'test the connection with `curl`'] as const),
   ...['dig', 'host', 'nslookup'].map((name) => [name, 'run `nslookup NAME SERVER` on a node or in a pod'] as const),
+  ...['cilium', 'calicoctl'].map(
+    (name) => [name, "apply Calico's calico.yaml by its URL, and use NetworkPolicies"] as const,
+  ),
   ['sudo', 'run the command without it'],
   ...['openssl', 'ssh-keygen', 'cfssl'].map(
     (name) => [name, 'create a throwaway key or certificate on your computer and paste it into `vi FILE`'] as const,

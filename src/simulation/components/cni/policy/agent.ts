@@ -1,11 +1,35 @@
 import type { NetworkPolicy } from 'kubernetes-types/networking/v1.d.ts';
 import type { PodReach } from '../../../../protocol/insides/cni.ts';
 import { objectKey, type Typed } from '../../../apimachinery/meta.ts';
-import { Client, resources, SharedInformerFactory } from '../../../client-go/index.ts';
-import type { Actor, Process } from '../../../engine/index.ts';
+import { type Client, resources, SharedInformerFactory } from '../../../client-go/index.ts';
+import { type Actor, Future, type Machine, type Process } from '../../../engine/index.ts';
+import { kernelOf } from '../../../linux/index.ts';
 import type { LabelsOf, PolicyFilter } from './filter.ts';
 import { policyFilterModule } from './lazy.ts';
 import { type PodBook, podBookOf } from './pod-book.ts';
+
+const agents = new WeakMap<Machine, PolicyAgent>();
+
+/** The agent that enforces NetworkPolicies on a node, if any. */
+export const policyAgentOn = (machine: Machine): PolicyAgent | undefined => agents.get(machine);
+
+/**
+ * Enforces policies for as long as the client's actor runs, unless the node has an agent already. Differs: a node stops
+ * enforcing NetworkPolicies as soon as its calico-node container exits. Calico leaves its last rules in place.
+ */
+export function* enforceWhileRunning(cni: Actor, client: Client): Process<void> {
+  const { engine, machine } = cni;
+  if (agents.has(machine)) return;
+  const { netfilter } = kernelOf(engine, machine);
+  try {
+    yield* new PolicyAgent(cni, machine.name, client).run();
+    yield* new Future<void>().wait();
+  } finally {
+    agents.delete(machine);
+    netfilter.guard = undefined;
+    cni.touch();
+  }
+}
 
 /**
  * Enforces NetworkPolicies on one node, like Calico's Felix or the Cilium agent. It watches policies and installs a
@@ -22,12 +46,13 @@ export class PolicyAgent {
   private readonly nodeName: string;
   /** Maps IP addresses to pods across the cluster. */
   private readonly book: PodBook;
-  private readonly server: () => Actor;
+  private readonly client: Client;
 
-  constructor(self: Actor, nodeName: string, server: () => Actor) {
+  /** `self` is the node's CNI plugin, which reports what the agent does. */
+  constructor(self: Actor, nodeName: string, client: Client) {
     this.self = self;
     this.nodeName = nodeName;
-    this.server = server;
+    this.client = client;
     this.book = podBookOf(self.engine);
   }
 
@@ -50,11 +75,9 @@ export class PolicyAgent {
    */
   *run(): Process<void> {
     const { self } = this;
-    const client = new Client(self, this.server, {
-      user: 'system:serviceaccount:kube-system:network-policy',
-      userAgent: 'network-policy',
-    });
-    const informers = new SharedInformerFactory(client);
+    agents.set(self.machine, this);
+    self.touch();
+    const informers = new SharedInformerFactory(this.client);
     const set = (policy: Typed<NetworkPolicy>): void => {
       this.known.set(objectKey(policy), policy);
       this.filter?.enforcer.set(policy);
@@ -87,7 +110,7 @@ export class PolicyAgent {
     });
     informers.start();
     const labelsOf = (namespace = '') => namespaces.get('', namespace)?.metadata.labels ?? {};
-    this.self.spawn(this.install(informers, labelsOf), 0);
+    this.client.actor.spawn(this.install(informers, labelsOf), 0);
   }
 
   /** Installs the filter once the informers have synced. Until then, the previous filter stays in effect. */
