@@ -1,5 +1,5 @@
 /** The parts of the Kubernetes API that a host needs to serve it over HTTP. */
-export { bytesOfContent, storedText } from '../apimachinery/binary.ts';
+export { bytesOfContent, contentOf, storedText } from '../apimachinery/binary.ts';
 export { goEscaped } from '../apimachinery/json-escapes.ts';
 export { readJson } from '../apimachinery/json-syntax.ts';
 export {

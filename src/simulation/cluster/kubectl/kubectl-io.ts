@@ -10,6 +10,7 @@ export const kubectlIo = (
     readFile: (path) => files.read(call.path(path)),
     listFiles: (path) => files.list(call.path(path)),
     absolutePath: (path) => call.path(path),
+    makeDirectory: (path) => void files.makeDirectory(call.path(path)),
     writeFile: (name, text) => {
       const path = call.path(name);
       for (let at = path.indexOf('/', 1); at > 0; at = path.indexOf('/', at + 1))

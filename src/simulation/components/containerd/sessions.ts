@@ -1,5 +1,6 @@
 import type { CriCall, CriError } from '../../contracts/cri.ts';
 import type { ContainerOutput } from '../../contracts/kubelet.ts';
+import { refuses } from '../../contracts/leniency.ts';
 import type { CallContext, Process, Stream, Task } from '../../engine/index.ts';
 import { Console } from './console.ts';
 import type { Containers } from './containers.ts';
@@ -10,6 +11,7 @@ import type { ContainerRecord } from './store.ts';
 import { showsNote } from './notes.ts';
 
 export const KILLED = 137;
+const TOO_MUCH_INPUT = "Kubeglass doesn't simulate more than 1 MB of unread input, or a line that long";
 
 /** Handles interactive exec and attach sessions. Source: containerd v1.7 pkg/cri/streaming, in behavior. */
 export class Sessions {
@@ -83,7 +85,10 @@ export class Sessions {
     };
     const died = (): void => end({ exitCode: KILLED });
     (record.onExit ??= []).push(died);
-    stream.onTold = (data) => input?.take(data as string | null);
+    stream.onTold = (data) =>
+      data && input?.isFull && refuses(this.runtime.options.leniency, 9)
+        ? end({ error: TOO_MUCH_INPUT })
+        : input?.take(data as string | null);
     stream.onClosed = () => {
       console.leave(stream);
       task.cancel();

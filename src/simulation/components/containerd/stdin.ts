@@ -39,6 +39,11 @@ export class Stdin implements ProgramInput {
     }
   }.bind(this);
 
+  /** Whether the program has left so much unread that further input is dropped. A real pipe would block the writer. */
+  get isFull(): boolean {
+    return this.text.length > MAX_WAITING;
+  }
+
   /** Accepts input from the client. Null means EOF. */
   take(data: string | null): void {
     if (this.ended) return;
@@ -49,7 +54,7 @@ export class Stdin implements ProgramInput {
 
   readonly line = function* (this: Stdin): Generator<ProgramWait, string | undefined, unknown> {
     for (;;) {
-      const end = this.text.search(/[\n\x03]/);
+      const end = this.text.search(this.tty ? /[\n\x03]/ : /\n/);
       if (end >= 0 || (this.ended && this.text !== '')) {
         const line = end < 0 ? this.text : this.text.slice(0, end + 1);
         this.text = this.text.slice(line.length);
@@ -68,8 +73,7 @@ export class Stdin implements ProgramInput {
   }
 
   private give(text: string): void {
-    // Drop input if the program isn't reading. A real pipe would block the writer instead.
-    if (this.text.length + text.length > MAX_WAITING) return;
+    if (this.isFull) return;
     this.text += text;
     this.changed.notify();
   }

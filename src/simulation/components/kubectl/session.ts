@@ -53,6 +53,7 @@ export interface KubectlContext {
   readonly download?: (url: string) => Process<Download>;
   /** Returns a directory's absolute path, for messages. */
   readonly absolutePath?: (path: string) => string;
+  readonly makeDirectory?: (path: string) => void;
   /** Also creates the file's folders. Returns the reason if it fails. */
   readonly writeFile?: (path: string, text: string) => string | undefined;
   /** Opens text in the user's editor and returns the result, possibly as a process. Absent if there is no editor. */

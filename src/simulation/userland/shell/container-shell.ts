@@ -96,6 +96,6 @@ const inputOf = (stdin: ProgramInput, isFirst: boolean): Input => ({
   isOpen: stdin.tty || isFirst,
   *line(): Process<string | undefined> {
     const line = yield* stdin.line() as Process<string | undefined>;
-    return line?.endsWith(INTERRUPT) ? undefined : line;
+    return stdin.tty && line?.endsWith(INTERRUPT) ? undefined : line;
   },
 });

@@ -1,7 +1,7 @@
-import { StringDecoder } from 'node:string_decoder';
 import type { WebSocket } from 'ws';
 import { bytesOfContent } from '../../../../simulation/cluster/api.ts';
 import { onFrame, sendFrame } from './frames.ts';
+import { inputDecoder } from './input.ts';
 import type { Outlet } from './session.ts';
 
 /**
@@ -27,12 +27,12 @@ export const channelProtocols = [
 
 /** exec and attach over a WebSocket. */
 export function channelOutlet(client: WebSocket, hear: (data: string | null) => void): Outlet {
-  const decoder = new StringDecoder('utf8');
+  const take = inputDecoder(hear);
   onFrame(client, ({ channel, data }) => {
     // Terminal resize messages and unknown channels are ignored.
     if (data.length === 0) return;
-    if (channel === STDIN) hear(decoder.write(data));
-    else if (channel === CLOSE && data[0] === STDIN) hear(null);
+    if (channel === STDIN) take(data);
+    else if (channel === CLOSE && data[0] === STDIN) take(null);
   });
   const send = (channel: number, text: string): void => {
     if (client.bufferedAmount > MAX_UNREAD_BYTES) client.terminate();

@@ -1,6 +1,6 @@
-import { StringDecoder } from 'node:string_decoder';
 import { bytesOfContent } from '../../../../simulation/cluster/api.ts';
 import type { Forwards, Target } from './forward.ts';
+import { inputDecoder } from './input.ts';
 import type { Session } from './session.ts';
 import type { SpdyConnection, SpdyStream } from './spdy.ts';
 
@@ -33,9 +33,9 @@ function begin(connection: SpdyConnection, session: Session, streams: ReadonlyMa
 
 function hear(session: Session, stdin: SpdyStream | undefined): void {
   if (stdin === undefined) return;
-  const decoder = new StringDecoder('utf8');
-  stdin.onData = (data) => session.hear(decoder.write(data));
-  stdin.onEnd = () => session.hear(null);
+  const take = inputDecoder((data) => session.hear(data));
+  stdin.onData = take;
+  stdin.onEnd = () => take(null);
 }
 
 interface Pair {

@@ -11,6 +11,7 @@ import { fail, failWith, KubectlError } from '../errors.ts';
 import { Mailbox } from '../mailbox.ts';
 import { defaultContainer } from '../pod-target.ts';
 import { placeOf, type Session } from '../session.ts';
+import { refuses } from '../../../contracts/leniency.ts';
 import { NO_SPACE } from '../../../contracts/no-space.ts';
 import { goArchiveErrors, unpackArchive } from '../../../apimachinery/unpack-archive.ts';
 
@@ -97,10 +98,14 @@ function* fromPod(session: Session, run: Run, from: string, to: string): Process
   if (members.length === 0) session.err(`tar: ${from}: No such file or directory, or it can't be read\n`);
   for (const { path, isDirectory, content } of members) {
     const place = `${to.replace(/\/+$/, '')}${path.slice(prefix.length)}`;
-    if (isDirectory) continue;
+    if (isDirectory) {
+      session.context.makeDirectory?.(place);
+      continue;
+    }
     if (session.context.listFiles?.(place) !== undefined) fail(`open ${place}: is a directory`);
     const problem = session.context.writeFile?.(place, content);
     if (problem === NO_SPACE) fail(`write ${place}: ${problem.toLowerCase()}`);
+    if (problem && refuses(session.client.actor.engine.leniency, 9)) fail(`open ${place}: ${problem.toLowerCase()}`);
   }
 }
 
