@@ -16,6 +16,7 @@ beforeAll(async () => {
     metadata: { name: 'mute' },
     spec: { containers: [{ name: 'c', image: 'busybox', command: ['sleep', '1000'] }] },
   });
+  await post('pods', { metadata: { name: 'echo' }, spec: { containers: [{ name: 'c', image: 'traefik/whoami' }] } });
   await post('services', {
     metadata: { name: 'web' },
     spec: { selector: labels, ports: [{ name: 'http', port: 8080, targetPort: 80 }] },
@@ -75,6 +76,19 @@ describe('a proxy', () => {
     const answer = await get(path);
     expect(answer.status).toBe(status);
     expect(answer.text).toContain(text);
+  });
+
+  test('passes on the method, query, headers and body, but no credentials', async () => {
+    const headers = { 'x-color': 'blue', cookie: 'a=hidden', referer: 'http://localhost/hidden' };
+    const response = await fetch(`${server.url}${DEFAULT}/pods/echo/proxy/a?b=c`, {
+      method: 'PUT',
+      headers,
+      body: 'hello',
+    });
+    const text = await response.text();
+    for (const part of ['PUT /a?b=c', 'X-Color: blue', 'hello']) expect(text).toContain(part);
+    expect(text).not.toContain('hidden');
+    expect((await fetch(`${server.url}/api/v1/nodes/node-0/proxy/pods`, { method: 'POST' })).status).toBe(405);
   });
 
   test('shows what a kubelet tells of its node', async () => {

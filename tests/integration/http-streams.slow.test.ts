@@ -270,6 +270,19 @@ describe('port-forward', () => {
     client.close();
   });
 
+  test('passes on the method, headers and body', async () => {
+    await create({ name: 'whoami' }, { image: 'traefik/whoami' });
+    await fetch(`${server.url}/kubeglass/v1/clock`, { method: 'POST', body: '{"advanceMs":20000}' });
+    const url = `${server.url.replace('http', 'ws')}${PODS}/whoami/portforward?ports=80`;
+    const client = new WebSocket(url, ['v4.channel.k8s.io']);
+    let text = '';
+    client.on('message', (data: Buffer) => void (text += data.subarray(1).toString()));
+    await new Promise((resolve) => client.once('open', resolve));
+    client.send(Buffer.from('\0PUT /a HTTP/1.1\r\nHost: shop\r\nContent-Length: 5\r\n\r\nhello'));
+    await expect.poll(() => text, { timeout: 10_000 }).toMatch(/PUT \/a HTTP.*Host: shop.*hello/s);
+    client.close();
+  });
+
   test('answers in texts to a client that knows no others', async () => {
     const client = new WebSocket(`${server.url.replace('http', 'ws')}${PODS}/web/portforward?ports=80`, [
       'v4.base64.channel.k8s.io',

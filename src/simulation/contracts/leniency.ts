@@ -114,6 +114,8 @@ export const removedInRevision = {
   encodesBytesAsText: 9,
   /** Calico's manifests install a network plugin that enforces no NetworkPolicy. */
   installsCalicoAsFlannel: 9,
+  /** For a request from a pod, the API server ignores options such as `dryRun`, and takes any patch for a merge patch. */
+  dropsRequestOptions: 9,
 } as const;
 
 /** A session's revision, and the earlier behaviors that it has. An empty object stands for the current rules. */

@@ -1,5 +1,7 @@
 import type { IncomingMessage } from 'node:http';
 
+/** Source: kubernetes v1.32 staging/src/k8s.io/apiserver/pkg/server/config.go, MaxRequestBodyBytes. */
+export const MAX_BODY_BYTES = 3 * 1024 * 1024;
 const nothing = new Uint8Array();
 
 /** Reads a request body. Returns `too-large` if it exceeds `most` bytes, or `gone` if the client disconnects first. */

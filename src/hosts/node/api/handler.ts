@@ -10,7 +10,7 @@ import {
 } from '../../../simulation/cluster/api.ts';
 import { hasSecrets, isRestricted, secretRefusal, withoutTerminationMessages } from '../auth/secret-access.ts';
 import type { ServerHost } from '../server-host.ts';
-import { readBody } from './body.ts';
+import { MAX_BODY_BYTES, readBody } from './body.ts';
 import { encodeEvent } from './encoding.ts';
 import { isLogEvent, logEncoder, type LogForm, logFormOf } from './log.ts';
 import { inYaml, isProxied, logReply, proxiedReply, type Reply, replyOf, statusReply } from './reply.ts';
@@ -20,8 +20,6 @@ import { inVirtualTime } from './watch-time.ts';
 import { type WallClock, wallClockOf } from './wall-clock.ts';
 import { whoOf } from './who.ts';
 
-/** Source: kubernetes v1.32 staging/src/k8s.io/apiserver/pkg/server/config.go, MaxRequestBodyBytes. */
-const MAX_BODY_BYTES = 3 * 1024 * 1024;
 /** A watcher with more unread data than this is disconnected. It lists again when it recovers. */
 const MAX_UNREAD_BYTES = 32 * 1024 * 1024;
 
@@ -40,13 +38,7 @@ export async function knock(
   if (body === 'too-large') return refuseBody(outgoing, maxBytes);
   const { method = 'GET', headers } = incoming;
   const url = new URL(incoming.url!, 'http://localhost');
-  const request = toApiRequest({
-    method,
-    url,
-    header: (name) => headers[name]?.toString(),
-    body,
-    who: whoOf(incoming),
-  });
+  const request = toApiRequest({ method, url, headers, body, who: whoOf(incoming) });
   if (isStatusFailure(request)) return write(outgoing, statusReply(request));
   const refusal = refusalOf(serverHost, incoming, request);
   if (refusal !== undefined) return write(outgoing, statusReply(forbidden('', '', '', refusal)));

@@ -1,5 +1,6 @@
 import {
   type ApiAnswer,
+  bytesOfContent,
   isStatusFailure,
   type NonResourceResponse,
   type Status,
@@ -69,7 +70,7 @@ export const isProxied = (response: ApiAnswer): response is ApiAnswer & { readon
 
 /** Passes on the response of a program in the cluster unchanged. */
 export function proxiedReply({ body: { http } }: { readonly body: Proxied }): Reply {
-  return { code: http.status, headers: { 'content-type': typeOfPage(http.body) }, body: http.body };
+  return { code: http.status, headers: { 'content-type': typeOfPage(http.body) }, body: bytesOfContent(http.body) };
 }
 
 /** Guesses the content type, because simulated programs don't provide one. */

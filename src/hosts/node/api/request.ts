@@ -1,3 +1,4 @@
+import type { IncomingHttpHeaders } from 'node:http';
 import {
   type ApiRequest,
   badRequest,
@@ -9,6 +10,7 @@ import {
   type Status,
   verbOf,
 } from '../../../simulation/cluster/api.ts';
+import { forwardedRequest } from './forwarded.ts';
 import { formOf, parseBody, patchTypeOf } from './media.ts';
 import { isTrue, parseQuery, withDeleteOptions } from './query.ts';
 import type { Who } from './who.ts';
@@ -17,7 +19,7 @@ import type { Who } from './who.ts';
 export interface HttpRequest {
   readonly method: string;
   readonly url: URL;
-  readonly header: (name: string) => string | undefined;
+  readonly headers: IncomingHttpHeaders;
   readonly body: Uint8Array;
   readonly who: Who;
 }
@@ -32,7 +34,7 @@ export function toApiRequest(http: HttpRequest): ApiRequest | NonResourceRequest
   return {
     path: http.url.pathname,
     ...(search === '' ? {} : { search }),
-    accept: http.header('accept') ?? '',
+    accept: http.headers.accept ?? '',
     ...http.who,
   };
 }
@@ -49,17 +51,20 @@ function readPath(path: string): ResourcePath | undefined | Status {
 }
 
 function toResourceRequest(
-  { method, url, header, body: bytes, who }: HttpRequest,
+  { method, url, headers, body: bytes, who }: HttpRequest,
   { behind, watched, ...path }: ResourcePath,
 ): ApiRequest | Status {
   const parameters = url.searchParams;
-  if (watched) return toWatch(method, path, parameters, header('accept') ?? '', who);
+  if (watched) return toWatch(method, path, parameters, headers.accept ?? '', who);
   const verb = verbOf(method, path, parameters.has('watch') && isTrue(parameters.get('watch')!));
   if (verb === undefined) return methodNotAllowed();
-  if (behind !== undefined) return { ...path, verb, ...who, body: { path: behind + url.search } };
-  const accept = path.subresource === 'log' ? 'object' : formOf(header('accept') ?? '');
+  if (behind !== undefined) {
+    const request = forwardedRequest(method, { ...headers, authorization: undefined }, bytes);
+    return { ...path, verb, ...who, body: { path: behind + url.search, request } };
+  }
+  const accept = path.subresource === 'log' ? 'object' : formOf(headers.accept ?? '');
   const query = parseQuery(parameters);
-  const contentType = header('content-type') ?? '';
+  const contentType = headers['content-type'] ?? '';
   const body = parseBody(bytes, contentType);
   for (const part of [accept, query, body]) if (isStatusFailure(part)) return part;
   const { data } = body as { data: unknown };

@@ -1,7 +1,8 @@
 import { readJson } from '../../apimachinery/json-syntax.ts';
-import type { ApiQuery, ApiRequest } from '../../apimachinery/request.ts';
+import type { ApiQuery, ApiRequest, PatchType } from '../../apimachinery/request.ts';
 import { parsePath, type ResourcePath, verbOf } from '../../apimachinery/request-path.ts';
 import { badRequest, failure, isStatusFailure, type Status, unauthorized } from '../../apimachinery/status.ts';
+import type { Leniency } from '../../contracts/leniency.ts';
 import type { HttpAnswer, PacketRequest } from '../../contracts/programs.ts';
 import type { Process } from '../../engine/index.ts';
 import { fieldOrderModule } from '../../kinds/schema/lazy.ts';
@@ -11,19 +12,20 @@ import { loopbackContext } from './loopback.ts';
 import type { ApiServer } from './server.ts';
 
 export function* ask(server: ApiServer, discovery: Discovery, packet: PacketRequest): Process<HttpAnswer> {
-  const { token, agent = '', method = 'GET' } = packet;
+  const { token, agent = '' } = packet;
   const who = { user: '', userAgent: agent, credential: token === undefined ? {} : { token } };
   if (token !== undefined && isForeignToken(server, token, packet.source)) return written(unauthorized());
-  const [path, search = ''] = packet.path.split('?');
+  const [path, search = ''] = packet.path.split(/\?(.*)/s);
   const place = placeIn(path);
   if (place === 'malformed') return written(badRequest('invalid URL escape'));
   if (place === undefined) {
     const { code, body } = yield* discovery.handle({ path, search, accept: '*/*', ...who });
     return { status: code, body: typeof body === 'string' ? body : JSON.stringify(body, undefined, 2) };
   }
-  const request = requestOf(method, place, search, packet.data);
+  const request = requestOf(packet, place, search, server.self.engine.leniency);
   if ('code' in request) return written(request);
   const { code, body } = yield* server.handle({ ...request, ...who }, loopbackContext(server));
+  if (place.subresource === 'proxy' && code === 200) return (body as { readonly http: HttpAnswer }).http;
   const { inGoOrder } = yield* fieldOrderModule.load();
   return { status: code, body: JSON.stringify(inGoOrder(body as object), undefined, 2) };
 }
@@ -57,32 +59,55 @@ function placeIn(path: string): ResourcePath | undefined | 'malformed' {
 type Asked = Omit<ApiRequest, 'user' | 'userAgent'>;
 
 /** Converts an HTTP method and path to an API request. Returns a Status if it isn't supported. */
-function requestOf(method: string, place: ResourcePath, search: string, data: string | undefined): Asked | Status {
-  const { behind: _behind, watched: _watched, ...path } = place;
+function requestOf(
+  { method = 'GET', agent, data, headers }: PacketRequest,
+  place: ResourcePath,
+  search: string,
+  { dropsRequestOptions }: Leniency,
+): Asked | Status {
+  const { behind, watched: _watched, ...path } = place;
   const verb = verbOf(method === 'HEAD' ? 'GET' : method, path, false);
   if (verb === undefined)
     return failure(405, 'MethodNotAllowed', 'the server does not allow this method on the requested resource', {});
   if (verb === 'connect') return badRequest('Upgrade request required');
+  if (behind !== undefined)
+    return {
+      ...path,
+      verb,
+      body: { path: search ? `${behind}?${search}` : behind, request: { method, agent, data, headers } },
+    };
+  const patchType = (!dropsRequestOptions && headers?.['content-type']) || 'application/merge-patch+json';
   const body = data === undefined ? { value: undefined } : readJson(data);
   if ('error' in body) return badRequest(body.error);
   return {
     ...path,
     verb,
-    query: queryOf(search),
-    ...(verb === 'patch' ? { contentType: 'application/merge-patch+json' } : {}),
+    query: queryOf(search, dropsRequestOptions),
+    ...(verb === 'patch' ? { contentType: patchType as PatchType } : {}),
     body: body.value,
   };
 }
 
-/** Parses the selectors and limit from a query string. */
-function queryOf(search: string): ApiQuery {
+/** Parses a query string. */
+function queryOf(search: string, dropsOptions = false): ApiQuery {
   const values = new Map(search.split('&').map((part) => part.split(/=(.*)/s) as [string, string]));
-  const text = (name: 'labelSelector' | 'fieldSelector'): ApiQuery => {
+  const text = (name: keyof ApiQuery): ApiQuery => {
     const value = values.get(name);
     return value === undefined ? {} : { [name]: value.replace(/%([0-9A-Fa-f]{2})/g, unescaped) };
   };
   const limit = Number(values.get('limit'));
-  return { ...text('labelSelector'), ...text('fieldSelector'), ...(limit > 0 ? { limit } : {}) };
+  const selection = { ...text('labelSelector'), ...text('fieldSelector'), ...(limit > 0 ? { limit } : {}) };
+  if (dropsOptions) return selection;
+  const dryRun = values.has('dryRun') && { dryRun: [values.get('dryRun')!] };
+  const force = values.get('force') === 'true' && { force: true };
+  return {
+    ...selection,
+    ...text('continue'),
+    ...text('fieldManager'),
+    ...text('propagationPolicy'),
+    ...dryRun,
+    ...force,
+  };
 }
 
 const unescaped = (_: string, digits: string): string => String.fromCharCode(parseInt(digits, 16));

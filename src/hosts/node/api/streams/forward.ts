@@ -1,7 +1,14 @@
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
 import { type Duplex, duplexPair } from 'node:stream';
-import { type ApiRequest, isStatusFailure } from '../../../../simulation/cluster/api.ts';
+import {
+  type ApiRequest,
+  bytesOfContent,
+  isStatusFailure,
+  type RequestHeaders,
+} from '../../../../simulation/cluster/api.ts';
 import type { ServerHost } from '../../server-host.ts';
+import { MAX_BODY_BYTES, readBody } from '../body.ts';
+import { forwardedRequest } from '../forwarded.ts';
 import { typeOfPage } from '../reply.ts';
 
 /** A port of a pod. */
@@ -51,22 +58,21 @@ export class Forwards {
   }
 
   private async answer(incoming: IncomingMessage, outgoing: ServerResponse): Promise<void> {
-    incoming.resume();
+    const { method = 'GET', url = '/', headers } = incoming;
+    const sent = await readBody(incoming, MAX_BODY_BYTES);
+    if (typeof sent === 'string') return void outgoing.writeHead(413, { connection: 'close' }).end();
     const target = this.targets.get(incoming.socket)!;
-    const packet = await this.ask(target, incoming.url ?? '/');
+    const packet = await this.ask(target, { path: url, request: forwardedRequest(method, headers, sent) });
     if (typeof packet === 'string' || packet.http === undefined) return void incoming.socket.destroy();
     const { status, body } = packet.http;
-    outgoing.writeHead(status, {
-      'content-type': typeOfPage(body),
-      'content-length': Buffer.byteLength(body),
-    });
-    outgoing.end(body);
+    const bytes = bytesOfContent(body);
+    outgoing.writeHead(status, { 'content-type': typeOfPage(body), 'content-length': bytes.length }).end(bytes);
   }
 
-  private ask({ request, port }: Target, path?: string): Promise<Packet | string> {
+  private ask({ request, port }: Target, http?: { path: string; request: RequestHeaders }): Promise<Packet | string> {
     return new Promise((resolve) => {
       this.serverHost.call(
-        { ...request, body: { port, ...(path === undefined ? {} : { path }) } },
+        { ...request, body: { port, ...http } },
         {
           onAnswer: ({ code, body }) =>
             resolve(

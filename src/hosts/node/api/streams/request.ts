@@ -49,8 +49,8 @@ export interface ReadingRequest {
 export function readingRequest(incoming: IncomingMessage): ReadingRequest | undefined {
   if (incoming.headers.upgrade?.toLowerCase() !== 'websocket') return undefined;
   const url = new URL(incoming.url ?? '/', 'http://localhost');
-  const header = (name: string): string | undefined => incoming.headers[name]?.toString();
-  const request = toApiRequest({ method: 'GET', url, header, body: new Uint8Array(), who: whoOf(incoming) });
+  const { headers } = incoming;
+  const request = toApiRequest({ method: 'GET', url, headers, body: new Uint8Array(), who: whoOf(incoming) });
   if (isStatusFailure(request) || !('verb' in request)) return undefined;
   return request.verb === 'watch' || request.subresource === 'log' ? { request, form: logFormOf(url) } : undefined;
 }

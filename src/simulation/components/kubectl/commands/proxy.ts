@@ -70,7 +70,7 @@ function* answer(session: Session, packet: PacketRequest): Process<HttpAnswer> {
 
 function* resource(
   session: Session,
-  { method = 'GET', data, headers }: PacketRequest,
+  { method = 'GET', agent, data, headers }: PacketRequest,
   { behind = '', watched, ...place }: ResourcePath,
   search: string,
 ): Process<HttpAnswer> {
@@ -79,7 +79,7 @@ function* resource(
     return json(failure(405, 'MethodNotAllowed', 'the server does not allow this method on the requested resource'));
   if (verb === 'connect') return json(badRequest('Upgrade request required'));
   if (place.subresource === 'proxy') {
-    const body = { path: search === '' ? behind : `${behind}?${search}` };
+    const body = { path: search === '' ? behind : `${behind}?${search}`, request: { method, agent, data, headers } };
     const reply = yield* session.send<{ readonly http: HttpAnswer }>({ ...place, verb, body });
     return isStatusFailure(reply) ? json(reply) : (reply as { readonly http: HttpAnswer }).http;
   }

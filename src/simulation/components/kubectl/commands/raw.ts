@@ -1,5 +1,6 @@
 import { quote } from '../../../apimachinery/go-format.ts';
 import { goEscaped } from '../../../apimachinery/json-escapes.ts';
+import { readJson } from '../../../apimachinery/json-syntax.ts';
 import type { KubeObject } from '../../../apimachinery/meta.ts';
 import type { Process } from '../../../engine/index.ts';
 import type { ApiQuery, WatchEvent } from '../../../apimachinery/request.ts';
@@ -34,21 +35,31 @@ interface RawPlace extends Pick<Request, 'group' | 'version' | 'resource' | 'nam
   readonly behind: readonly string[];
 }
 
+const METHODS = { get: 'GET', create: 'POST', update: 'PUT', delete: 'DELETE' } as const;
+
+const fileText = ({ stdin = '', context }: Session, file: string): string =>
+  file === '-' ? stdin : (context.readFile?.(file) ?? fail(`open ${file}: no such file or directory`));
+
+/** A real server would return this error, but here requests carry already parsed bodies. */
+function parsed(text: string): unknown {
+  const read = readJson(text);
+  return 'value' in read
+    ? read.value
+    : failWith(badRequest(`couldn't get version/kind; json parse error: ${read.error}`));
+}
+
 /** `--raw PATH`: requests exactly that path and prints the response unchanged. */
-export function* raw(
-  session: Session,
-  method: 'get' | 'create' | 'update' | 'delete',
-  uri: string,
-  body?: unknown,
-): Process<void> {
+export function* raw(session: Session, method: keyof typeof METHODS, uri: string, file = '-'): Process<void> {
   const [path, search = ''] = uri.split('?');
   if (!path.startsWith('/')) fail(`--raw must be a valid URL path: parse "${uri}": invalid URI for request`);
   const found = placeOfPath(path);
   if (!found) return yield* document(session, uri);
   const { behind, ...place } = found;
+  const data = method === 'create' || method === 'update' ? fileText(session, file) : undefined;
   if (place.subresource === 'proxy') {
     const rest = `${behind.map((part) => `/${part}`).join('')}${path.endsWith('/') ? '/' : ''}`;
-    return yield* page(session, { ...place, verb: method, body: { path: search === '' ? rest : `${rest}?${search}` } });
+    const body = { path: search === '' ? rest : `${rest}?${search}`, request: { method: METHODS[method], data } };
+    return yield* page(session, { ...place, verb: method, body });
   }
   if (place.subresource === 'log') {
     const log = yield* rawLog(session, { ...place, verb: method }, search);
@@ -58,7 +69,7 @@ export function* raw(
   // Any `watch` value other than 0 or false is true. A single object is always a get, never a watch.
   const watching = place.name === undefined && /(^|&)watch(=(?!(0|false)(&|$))|&|$)/i.test(search);
   const verb = method === 'get' ? (watching ? 'watch' : place.name === undefined ? 'list' : 'get') : method;
-  const reply = yield* session.send({ ...place, verb, query, body });
+  const reply = yield* session.send({ ...place, verb, query, body: data === undefined ? undefined : parsed(data) });
   if (isStatusFailure(reply)) failWith(reply);
   if (watching) yield* follow(session, reply as unknown as WatchAnswer, query.timeoutSeconds);
   else session.line(textOf(reply as KubeObject));

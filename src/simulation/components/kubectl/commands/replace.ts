@@ -10,7 +10,6 @@ import { unversioned } from '../create-object.ts';
 import { fail, type Failure, failWithAll } from '../errors.ts';
 import { type ManifestObject, readManifests } from '../manifest/read.ts';
 import { withLastApplied } from '../last-applied.ts';
-import { rawBody } from './create/create.ts';
 import { raw } from './raw.ts';
 import { nameOf } from '../printers/printer.ts';
 import { placeOf, type Session } from '../session.ts';
@@ -33,7 +32,7 @@ export const replace: Command = {
     text('subresource'),
   ],
   *run(session, { flags }) {
-    if (flags.text('raw') !== '') return yield* raw(session, 'update', flags.text('raw'), rawBody(session));
+    if (flags.text('raw') !== '') return yield* raw(session, 'update', flags.text('raw'), flags.list('filename')[0]);
     if (flags.list('filename').length === 0 && flags.text('kustomize') === '') fail('must specify one of -f and -k');
     if (flags.bool('force') && dryRunOf(flags) !== 'none') fail('--dry-run can not be used when --force is set');
     const { objects, failures } = yield* readManifests(session, flags);

@@ -1,12 +1,9 @@
-import { readJson } from '../../../../apimachinery/json-syntax.ts';
-import { badRequest } from '../../../../apimachinery/status.ts';
 import { createEdited } from '../../edit/create-edited.ts';
 import { bool, changeFlags, fileFlags, selectorFlag, text, validateFlag } from '../../arguments/flags.ts';
 import type { Command } from '../../command.ts';
-import { fail, type Failure, failWith, failWithAll, usage } from '../../errors.ts';
+import { fail, type Failure, failWithAll, usage } from '../../errors.ts';
 import { readManifests } from '../../manifest/read.ts';
 import { recordFlag } from '../../record.ts';
-import type { Session } from '../../session.ts';
 import { raw } from '../raw.ts';
 import { createOne } from './create-one.ts';
 import { configMap, secret } from './data.ts';
@@ -50,7 +47,7 @@ export const create: Command = {
     token,
   ],
   *run(session, { args, flags, path }) {
-    if (flags.text('raw') !== '') return yield* raw(session, 'create', flags.text('raw'), rawBody(session));
+    if (flags.text('raw') !== '') return yield* raw(session, 'create', flags.text('raw'), flags.list('filename')[0]);
     if (args.length > 0) usage(`Unexpected args: [${args.join(' ')}]`, path);
     if (flags.list('filename').length === 0 && flags.text('kustomize') === '') fail('must specify one of -f and -k');
     if (flags.list('filename').length > 0 && flags.text('kustomize') !== '')
@@ -63,12 +60,3 @@ export const create: Command = {
     failWithAll(all);
   },
 };
-
-/** Reads the request body from standard input. */
-export function rawBody(session: Session): unknown {
-  const read = readJson(session.stdin ?? '');
-  // A real server would return this error, but here requests carry already parsed bodies.
-  return 'value' in read
-    ? read.value
-    : failWith(badRequest(`couldn't get version/kind; json parse error: ${read.error}`));
-}
