@@ -123,12 +123,16 @@ describe('a placeholder', () => {
   });
 
   test('says what it could not run or find', () => {
-    expect(run('k exec vault -- vault version')).toMatch(/^Kubeglass note: vault in .*\n$/);
-    expect(run('k exec grafana -- grafana cli plugins ls')).toMatch(/^Kubeglass note: grafana in .*\n$/);
+    expect(run('k exec vault -- vault version')).toMatch(/^Kubeglass note: vault in .*didn't run\.\n.*exit code 1\n$/);
+    expect(run('k exec grafana -- grafana cli plugins ls')).toMatch(
+      /^Kubeglass note: grafana in .*didn't run\.\n.*exit code 1\n$/,
+    );
     expect(run('k exec own -- ls /app')).toMatch(/No such file.*\nKubeglass note: .*real image's own files/);
     expect(run('k exec plain -- ls /app')).not.toContain('Kubeglass');
-    expect(run('k exec own -- cp /app/a /tmp')).toContain('cp made up a file');
-    expect(run('k exec client -- git clone https://github.com/acme/none /w')).toContain('made up two files');
+    expect(run('k exec own -- cp /app/a /tmp')).toMatch(/can't stat.*real image's own files.*exit code 1/s);
+    expect(run('k exec client -- git clone https://github.com/acme/none /w')).toMatch(
+      /git clone in .*didn't run.*exit code 1/s,
+    );
   });
 
   test('marks the events that rest on a guess', () => {
@@ -197,8 +201,9 @@ describe('a simulated server', () => {
   ])('starts no second server for %s', (line, output) => expect(run(`k exec ${line}`)).toMatch(output));
 
   test.each([
-    ['exec queue -- rabbitmqctl add_user a b', "rabbitmqctl add_user isn't simulated"],
-    ['exec mongo -- mongosh --eval "rs.initiate()"', 'always reports success'],
+    ['exec queue -- rabbitmqctl add_user a b', "rabbitmqctl add_user in rabbitmq:3 isn't simulated, so it didn't run"],
+    ['exec mongo -- mongosh --eval "rs.initiate()"', "it didn't run"],
+    ['exec mongo -- mongosh --eval "db.hello()"', 'always reports success'],
     ['exec mongo -- mongosh --eval "db.stats()"', "db.stats() in mongosh isn't simulated"],
     ['exec redis -- redis-cli publish a b', "PUBLISH isn't simulated"],
     ['exec redis -- redis-cli info replication', 'never counts a replica'],

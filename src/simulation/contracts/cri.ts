@@ -254,6 +254,8 @@ export type CriCall =
       readonly containerId: string;
       readonly command: readonly string[];
       readonly timeoutSeconds: number;
+      /** True if it's a person's command, and not a probe's or a hook's. */
+      readonly isTyped?: boolean;
     }
   /** Returns `{stream}` of ContainerOutput. */
   | {

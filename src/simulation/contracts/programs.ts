@@ -124,6 +124,8 @@ export interface ProgramIo extends ProgramAccount {
   readonly note: (line: string) => void;
   /** True for the command of an exec probe or a lifecycle hook. */
   readonly isProbe?: boolean;
+  /** True if a person ran the program, with `exec` or at a shell's prompt. It then never pretends to succeed. */
+  readonly isTyped?: boolean;
   /** If absent, stdin is at EOF. */
   readonly stdin?: ProgramInput;
   /** Writes text without a newline, such as a prompt. */

@@ -52,6 +52,17 @@ const examples: Readonly<Record<string, Example>> = {
     ),
     ...succeeds('kubectl exec user -- touch /etc/mine'),
   },
+  '9: a placeholder that a person runs': {
+    setup: 'kubectl run vault --image=hashicorp/vault',
+    ...succeeds('kubectl exec vault -- vault status'),
+  },
+  dropsRequestOptions: {
+    setup:
+      'kubectl run caller --image=curlimages/curl -- sleep 1d; kubectl create sa caller; kubectl create rolebinding caller --clusterrole=edit --serviceaccount=default:caller',
+    ...succeeds(
+      `kubectl exec caller -- curl -sk -H "Authorization: Bearer $(kubectl create token caller)" -d '{"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": "dry"}}' 'https://10.96.0.1/api/v1/namespaces/default/configmaps?dryRun=All'; kubectl get cm dry`,
+    ),
+  },
   ignoresPermissions: succeeds("kubectl exec user -- sh -c 'cd /tmp; echo true > a; chown 5 a && ./a'"),
   '4: options of Linux commands': succeeds('ls -i --no-such-option && hostname other'),
   ignoresBuildErrors: succeeds("printf 'FROM alpine\\nRUN exit 1' > Dockerfile; docker build -t you/broken ."),
@@ -263,13 +274,6 @@ const examples: Readonly<Record<string, Example>> = {
   },
   misreadsLoginFlags: succeeds('true | docker login -u you -p -'),
   encodesBytesAsText: { line: "printf '\\303A' | base64", works: 'w4NB' },
-  dropsRequestOptions: {
-    setup:
-      'kubectl run caller --image=curlimages/curl -- sleep 1d; kubectl create sa caller; kubectl create rolebinding caller --clusterrole=edit --serviceaccount=default:caller',
-    ...succeeds(
-      `kubectl exec caller -- curl -sk -H "Authorization: Bearer $(kubectl create token caller)" -d '{"metadata": {"name": "dry"}}' 'https://kubernetes.default/api/v1/namespaces/default/configmaps?dryRun=All'; kubectl get cm dry`,
-    ),
-  },
   installsCalicoAsFlannel: {
     on: 'latest',
     line: `kubectl run guarded --image=nginx; kubectl apply -f https://docs.projectcalico.org/manifests/calico.yaml; echo '{"apiVersion": "networking.k8s.io/v1", "kind": "NetworkPolicy", "metadata": {"name": "deny"}, "spec": {"podSelector": {"matchLabels": {"run": "guarded"}}}}' | kubectl apply -f -; kubectl run visitor --image=busybox -- sleep 1d; sleep 45; kubectl exec visitor -- wget -qO- -T 2 $(kubectl get pod guarded -o jsonpath='{.status.podIP}')`,

@@ -41,6 +41,7 @@ import {
   tunnelFlagSupport,
   versionFlagSupport,
 } from './support.ts';
+import { refuses } from '../../contracts/leniency.ts';
 
 /** Each command, and its flags besides the global ones. */
 export const commands = new Map(
@@ -161,8 +162,8 @@ function* updateContext(invocation: Invocation): Process<number> {
   return (call.out('* Current context is "minikube"\n'), 0);
 }
 
-function* config({ call }: Invocation): Process<number> {
-  return (call.err(`${notSimulatedNote('minikube config')}\n`), 0);
+function* config({ call, cluster }: Invocation): Process<number> {
+  return (call.err(`${notSimulatedNote('minikube config')}\n`), Number(refuses(cluster.engine.leniency, 9)));
 }
 
 function* version({ call, options }: Invocation): Process<number> {

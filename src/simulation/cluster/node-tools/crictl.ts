@@ -2,6 +2,7 @@ import { formatMicroTime } from '../../apimachinery/time.ts';
 import { storeOf } from '../../components/containerd/store.ts';
 import type { ExecResult, Image, RuntimeStatus, RuntimeVersion } from '../../contracts/cri.ts';
 import { outputOf } from '../../contracts/kubelet.ts';
+import { refuses } from '../../contracts/leniency.ts';
 import type { Actor, Process } from '../../engine/index.ts';
 import type { ToolCall } from '../../userland/terminal/index.ts';
 import { optionsOf } from '../../userland/tools/options.ts';
@@ -94,7 +95,7 @@ function* exec({ call, client, args: [prefix = '', ...command] }: CrictlCommand)
       "Kubeglass doesn't simulate a shell in crictl exec. Give a command, or use kubectl exec -it.",
     );
   const request = { method: 'ExecSync', containerId: id, command, timeoutSeconds: EXEC_TIMEOUT_SECONDS } as const;
-  const { exitCode, output } = yield* client.ask<ExecResult>(request);
+  const { exitCode, output } = yield* client.ask<ExecResult>({ ...request, isTyped: refuses(call.world.leniency, 9) });
   call.out(output.replace(/([^\n])$/, '$1\n'));
   if (exitCode !== 0)
     throw new CrictlError(`execing command in container: command terminated with exit code ${exitCode}`);

@@ -153,13 +153,19 @@ export class Containers {
     return null;
   }
 
-  *exec(id: string, command: readonly string[], timeoutSeconds: number): Process<ExecResult | CriError> {
+  *exec(
+    id: string,
+    command: readonly string[],
+    timeoutSeconds: number,
+    isTyped = false,
+  ): Process<ExecResult | CriError> {
     const record = this.runtime.store.containers.get(id);
     if (!record?.process?.running) return { error: `container "${id}" is not running`, code: 'NotFound' };
     const lines: string[] = [];
     const io = this.ioOf(record, (line) => lines.push(line));
     const ended = new Future<number | undefined>();
-    const task = this.runtime.kernel.actor.spawn(runProbe(record, command, io) as Process<number>);
+    const main = isTyped ? record.program.exec(command, io) : runProbe(record, command, io);
+    const task = this.runtime.kernel.actor.spawn(main as Process<number>);
     task.onDone = (exitCode) => ended.resolve(exitCode as number);
     const deadline =
       timeoutSeconds > 0

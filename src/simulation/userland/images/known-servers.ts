@@ -9,6 +9,7 @@ import { web } from './web.ts';
 import { notSimulatedNote } from '../../contracts/support.ts';
 import { withNoteLine } from './placeholder.ts';
 import { portsOf } from './known-server-ports.ts';
+import { refuseToRun } from './unsimulated-command.ts';
 
 /** A server that is simulated only by its ports, startup time and startup log line. */
 interface KnownServer {
@@ -77,6 +78,7 @@ const nodetool: ImageProgram = function* ({ io, words, out, err }) {
       ),
       1
     );
+  if (io.isTyped) return refuseToRun({ io, err }, 'nodetool');
   io.note(notSimulatedNote('nodetool', 'it changes nothing, and always reports one healthy node'));
   if (words.includes('status'))
     out(

@@ -22,7 +22,10 @@ import type { ProgramCall } from './image.ts';
 import type { Asked, Document } from './mongo-data.ts';
 import { sealed, unsealed } from './saved.ts';
 import { mongoMethods } from './client-support.ts';
+import { refuseToRun } from './unsimulated-command.ts';
 
+/** The methods that only report success, for init scripts and probes. */
+const PRETENDED = /^(db\.(adminCommand|runCommand|createUser)|rs\.(add|initiate|status))$/;
 const withValue = ['host', 'port', 'eval', 'username', 'password', 'authenticationDatabase'];
 
 /** The shell's server, credentials and current database. */
@@ -89,7 +92,10 @@ function* perform(call: ProgramCall, connection: Connection, version: string, sc
     return (out(`switched to db ${name}\n`), 0);
   }
   const called = script.matchAll(/\b((?:db|rs|sh)\.)?(\w+)\((?![\s{'"]*ping\b)/g);
-  for (const note of mongoMethods.notes([...called].map(([, owner = '', method]) => owner + method))) io.note(note);
+  const methods = [...called].map(([, owner = '', method]) => owner + method);
+  const pretended = io.isTyped && methods.find((method) => PRETENDED.test(method));
+  if (pretended) return refuseToRun(call, `${pretended}()`);
+  for (const note of mongoMethods.notes(methods)) io.note(note);
   const text = verb === 'show' ? `__show(${JSON.stringify(name)})` : script;
   const names = (): Readonly<Record<string, Value>> => {
     const ok = instant('ok', () => new Thing({ ok: 1 }));

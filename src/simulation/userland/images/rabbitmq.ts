@@ -5,6 +5,7 @@ import { clock, mebibytes, print, serve, versionOf } from './serve.ts';
 import { serverProgram, type ServerCommand } from './server-program.ts';
 import { rabbitmqSettings } from './server-support.ts';
 import { notSimulatedNote } from '../../contracts/support.ts';
+import { refuseToRun } from './unsimulated-command.ts';
 
 /** RabbitMQ, with its web UI if the tag contains `management`. */
 export function rabbitmq(tag: string): Image {
@@ -109,6 +110,7 @@ function* client({ words, io, out, err }: ProgramCall): ProgramMain {
   }
   if (command === 'ping') out('Ping succeeded\n');
   else if (command.startsWith('check_')) out(`RabbitMQ on node ${node} is fully booted and running\n`);
+  else if (command !== 'status' && io.isTyped) return refuseToRun({ io, err }, `${words[0]} ${command}`);
   else if (command !== 'status')
     io.note(notSimulatedNote(`${words[0]} ${command}`, 'it did nothing, and is assumed to succeed'));
   else out(`Status of node ${node} ...\nRuntime\n\nRabbitMQ version: ${heard.answer.text}\n`);

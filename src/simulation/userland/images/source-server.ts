@@ -5,6 +5,7 @@ import { unsupported, unsupportedMessage } from './unsupported.ts';
 import { web } from './web.ts';
 import { boundTo } from '../bind.ts';
 import { notSimulatedNote } from '../../contracts/support.ts';
+import { refuseToRun } from './unsimulated-command.ts';
 
 const WORK_US = 2_000_000;
 /** A call that binds to a literal address in Python, JavaScript or Go. Captures the host, and a port that follows it. */
@@ -24,6 +25,7 @@ export function* sourceServer(call: ProgramCall, source: string, what = ''): Pro
   const port = portIn(source, variables);
   if (!io.isFirst || io.spec.isTask || (port === undefined && !/listen|serve|run\(/.test(source))) {
     if (what !== '' && refuses(io.spec.leniency, 3)) return unsupported(call, what);
+    if (io.isTyped) return refuseToRun(call, program);
     io.note(notSimulatedNote(program, "it didn't run, and is assumed to succeed"));
     yield WORK_US;
     return 0;

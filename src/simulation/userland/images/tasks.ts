@@ -3,6 +3,7 @@ import type { ProgramMain } from '../../contracts/programs.ts';
 import type { Image, ProgramCall } from './image.ts';
 import { print } from './serve.ts';
 import { unsupported } from './unsupported.ts';
+import { refuseToRun } from './unsimulated-command.ts';
 
 /**
  * Computes π with Machin's formula, as `perl -Mbignum=bpi -wle "print bpi(2000)"` prints it: `digits` digits in total,
@@ -61,6 +62,7 @@ export function* oneLine(call: ProgramCall, option: RegExp): ProgramMain {
   const [, verb, what] = /^(print|puts|say|echo)\b\s*([^;]+)$/.exec(text) ?? [];
   if (what === undefined) {
     const hasScript = text !== '' || /\.(pl|rb|php)$/.test(words[1] ?? '');
+    if (!hasScript && io.isTyped) return refuseToRun(call, words.join(' '));
     if (!hasScript || !refuses(call.io.spec.leniency, 3)) return 0;
     return unsupported(call, 'scripts other than a single print or exit statement');
   }
@@ -70,7 +72,8 @@ export function* oneLine(call: ProgramCall, option: RegExp): ProgramMain {
 }
 
 /** A language's REPL that has no input and exits. */
-function* nothingToDo(): ProgramMain {
+function* nothingToDo(call: ProgramCall): ProgramMain {
+  if (call.io.isTyped) return refuseToRun(call, call.words[0]);
   yield 300_000;
   return 0;
 }

@@ -9,6 +9,7 @@ import { placeholderNote, withNoteLine, placeholderAnswer } from './placeholder.
 import { unmarked } from './contents.ts';
 import { notFound } from '../../contracts/exec-error.ts';
 import { refuses } from '../../contracts/leniency.ts';
+import { refuseToRun } from './unsimulated-command.ts';
 
 /** How long an unknown program takes when it runs as a task. */
 const WORK_US = 2_000_000;
@@ -16,8 +17,8 @@ const ADVICE =
   "a placeholder answers every request with 200. To give it a behavior, use the pod's inspector or a scenario";
 
 /**
- * The fallback for unlisted images. Its programs run briefly and exit if something waits for them: a Job, an init
- * container, a script that continues, or `kubectl exec`. Otherwise they're servers that listen on the pod's declared
+ * The fallback for unlisted images. Its programs fail if a person runs them, and run briefly and exit if a Job, an init
+ * container, a probe or a script waits for them. Otherwise they're servers that listen on the pod's declared
  * ports, or on any port if it declares none, and respond with their name, version and pod.
  */
 export function unknown(tag: string, repository: string): Image {
@@ -42,7 +43,7 @@ function* grpcHealthProbe({ io, words, out }: ProgramCall): ProgramMain {
 }
 
 /** `cp -r /assets /out`. Unknown source files are assumed to exist in the image, and contain its name and version. */
-function* copy({ words, io: { files, note, spec }, err }: ProgramCall, title: string): ProgramMain {
+function* copy({ words, io: { files, note, spec, isTyped }, err }: ProgramCall, title: string): ProgramMain {
   const paths = words.slice(1).filter((word) => !word.startsWith('-'));
   const target = normal(paths.pop() ?? '/', '/');
   const isFolder = files.list(target) !== undefined;
@@ -56,18 +57,21 @@ function* copy({ words, io: { files, note, spec }, err }: ProgramCall, title: st
   };
   for (const path of paths) {
     const from = normal(path.replace(/\/[.*]$/, ''), '/');
+    if (isTyped && (files.read(from) ?? files.list(from)) === undefined)
+      return (err(`cp: can't stat '${path}': No such file or directory\n`), 1);
     const problem = put(from, isFolder ? `${target}/${baseName(from)}` : target);
     if (problem !== undefined) return (err(`cp: can't create '${target}': ${problem}\n`), 1);
   }
   return 0;
 }
 
-/** A program that runs briefly and exits with 0. */
+/** A program that runs briefly and exits with 0, unless a person runs it. */
 export function* work({ io, words, err }: ProgramCall): ProgramMain {
   // No image has a program with a space in its name, or one inside a volume such as a ConfigMap.
   const isMounted = words[0].startsWith('/') && io.files.isVolume(words[0]) && io.files.space(words[0]).isReadOnly;
   const isMissing = /\s/.test(words[0]) || (isMounted && io.files.read(words[0]) === undefined);
   if (isMissing && !io.spec.leniency?.omitsServerNotes) return (err(`${notFound(words[0])}\n`), 127);
+  if (io.isTyped) return refuseToRun({ io, err }, words[0]);
   const name = words[0] === '/entrypoint' ? 'the entrypoint' : words[0];
   const note = notSimulatedNote(`${name} in ${io.spec.image}`, "it's assumed to exist and to succeed");
   // Under the earlier rules, a script may have saved this output.
@@ -78,7 +82,7 @@ export function* work({ io, words, err }: ProgramCall): ProgramMain {
 
 /** Whether something waits for the program to exit. */
 export function isTask({ io, words }: ProgramCall): boolean {
-  if (!io.isFirst || io.spec.isTask) return true;
+  if (!io.isFirst || io.isTyped || io.spec.isTask) return true;
   const script = [...io.spec.command, ...io.spec.args].find((word) => /\s/.test(word));
   if (script === undefined || !script.includes(words[0])) return false;
   const last = script.split(/&&|\|\||[;\n]/).findLast((part) => part.trim() !== '');

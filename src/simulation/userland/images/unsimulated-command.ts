@@ -8,8 +8,14 @@ import { isServing } from './serve.ts';
  * container's server listens.
  */
 export function unsimulatedCommand({ io, err }: Pick<ProgramCall, 'io' | 'err'>, command: string): number {
+  if (!io.isProbe || !isServing(io)) return refuseToRun({ io, err }, command);
   const what = `${command} in ${io.spec.image}`;
-  if (!io.isProbe || !isServing(io)) return (err(`${notSimulatedNote(what, "it didn't run")}\n`), 1);
   io.note(notSimulatedNote(what, "in a probe or a hook, it's assumed to succeed while the server listens"));
   return 0;
+}
+
+/** Says that a command isn't simulated, and returns its exit code. */
+export function refuseToRun({ io, err }: Pick<ProgramCall, 'io' | 'err'>, command: string): number {
+  err(`${notSimulatedNote(`${command} in ${io.spec.image}`, "it didn't run")}\n`);
+  return 1;
 }

@@ -31,6 +31,7 @@ export function* runInContainer(io: ProgramIo, words: readonly string[], find = 
   let shutdown: Parameters<ProgramIo['onTerminate']>[0];
   const onTerminate: ProgramIo['onTerminate'] = (what) => io.onTerminate((shutdown = what));
   const world = new ContainerWorld(io.stdin?.tty ? { ...io, onTerminate } : io, find, first);
+  if (!io.isFirst && !io.isProbe) world.markTyped();
   const shell = new Shell(world);
   shell.isReplaced = true;
   shell.folder = normal(io.spec.workingDir ?? '/', '/');
@@ -39,7 +40,7 @@ export function* runInContainer(io: ProgramIo, words: readonly string[], find = 
   const streams: Streams = { input, out, err: out, toTerminal: io.stdin?.tty === true };
   if (io.stdin) {
     const { interact } = yield* shellModule.load();
-    world.interact = (inner, own) => interact(inner, own, io.stdin!, io.user);
+    world.interact = (inner, own) => (world.markTyped(), interact(inner, own, io.stdin!, io.user));
   }
   const [name = ''] = words;
   const file = commandFile(io, name);

@@ -1,3 +1,4 @@
+import { refuses } from '../../contracts/leniency.ts';
 import type { ProgramIo, ProgramWait, ProgramMain } from '../../contracts/programs.ts';
 import { Future, type Process } from '../../engine/index.ts';
 import type { ContainerCall, ContainerTool, Tool, ToolCall } from '../tools/call.ts';
@@ -29,7 +30,7 @@ export class ContainerWorld implements World {
   readonly isGnu: boolean;
   readonly files: Files;
   interact: World['interact'];
-  private readonly io: ProgramIo;
+  private io: ProgramIo;
   private readonly toolOf: ToolOf;
   private readonly out: Output;
   private readonly image: string;
@@ -57,6 +58,11 @@ export class ContainerWorld implements World {
 
   get user(): string {
     return this.io.user === '0' ? 'root' : this.io.user;
+  }
+
+  /** Programs that start from now on are run by a person. Before revision 9, they aren't told. */
+  markTyped(): void {
+    if (refuses(this.leniency, 9)) this.io = { ...this.io, isTyped: true };
   }
 
   nowUs(): number {

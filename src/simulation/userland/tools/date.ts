@@ -26,8 +26,8 @@ export function date(call: ToolCall): number {
   if (options.has('s') && refuses(world.leniency, 4)) {
     if (world.can('SYS_TIME')) err(`${notSimulatedNote('setting the clock', "the time doesn't change")}\n`);
     else err(`date: ${world.isGnu ? 'cannot' : "can't"} set date: Operation not permitted\n`);
-    // BusyBox only warns.
-    return Number(world.isGnu && !world.can('SYS_TIME'));
+    // Without the capability, BusyBox only warns.
+    return Number(world.can('SYS_TIME') ? refuses(world.leniency, 9) : world.isGnu);
   }
   if (rest.length > 1) reject(call, `extra operand '${rest[1]}'`);
   if (rest[0]?.startsWith('+') === false) refuse(call, rest[0]);

@@ -5,12 +5,13 @@ import { optionsOf } from './options.ts';
 import { targetOf } from './reach.ts';
 import { resolve } from './resolver.ts';
 import { kubeglassNote } from '../../contracts/support.ts';
+import { refuseToRun } from '../images/unsimulated-command.ts';
 
 const CLONE_US = 1_500_000;
 
 /**
  * `git clone URL [FOLDER]`.
- * Differs: a cloned repository contains only placeholder content.
+ * Differs: `git clone` fails if a person runs it. For a container's own command, it makes up two files.
  */
 export function* git(call: ContainerCall): Process<number> {
   const { words, err, out, files, io } = call;
@@ -18,6 +19,7 @@ export function* git(call: ContainerCall): Process<number> {
   const [verb = '', url = '', given] = rest;
   if (options.has('version')) return (out('git version 2.47.1\n'), 0);
   if (verb !== 'clone') return (err(`git: Kubeglass does not support this command: ${verb}\n`), 1);
+  if (io.isTyped) return refuseToRun(call, 'git clone');
   const folder =
     given ??
     url

@@ -4,6 +4,7 @@ import type { ContainerCall, ContainerTool } from './call.ts';
 import { programsIn } from './packages.ts';
 import { BINARY, type System, systemOf } from './systems.ts';
 import { resolve } from './resolver.ts';
+import { refuseToRun } from '../images/unsimulated-command.ts';
 
 const SECOND_US = 1_000_000;
 const LISTS = '/var/lib/apt/lists';
@@ -20,6 +21,12 @@ function install({ files }: ContainerCall, system: System, names: readonly strin
 }
 
 const isRoot = ({ io }: ContainerCall): boolean => io.identity().uid === 0;
+
+/** Other commands do nothing. That's right only for those that clean or upgrade, because no package is out of date. */
+const skip = (call: ContainerCall, verb = ''): number =>
+  call.io.isTyped && !/clean|cache|autoremove|upgrade|update/.test(verb)
+    ? refuseToRun(call, `${call.words[0]} ${verb}`.trim())
+    : 0;
 
 /** Whether the package server is reachable. */
 function* reaches({ io }: ContainerCall, host: string): Process<'yes' | 'unresolved' | 'unreachable'> {
@@ -51,7 +58,7 @@ const aptGet: ContainerTool = function* (call) {
   }
   if (verb === 'update') return yield* update(call);
   if (verb === 'install') return yield* add(call, names);
-  if (/^(clean|autoremove|autoclean|upgrade|dist-upgrade|remove|purge)$/.test(verb ?? '')) return 0;
+  if (/^(clean|autoremove|autoclean|upgrade|dist-upgrade|remove|purge)$/.test(verb ?? '')) return skip(call, verb);
   err(verb === undefined ? 'apt 2.6.1 (amd64)\nUsage: apt-get [options] command\n' : `E: Invalid operation ${verb}\n`);
   return verb === undefined ? 0 : 100;
 };
@@ -116,7 +123,7 @@ const apk: ContainerTool = function* (call) {
   const [verb, ...names] = words.slice(1).filter((word) => !word.startsWith('-'));
   const version = /:(3\.\d+)/.exec(io.spec.image)?.[1] ?? '3.22';
   const index = `https://alpinelinux.org/alpine/v${version}/main`;
-  if (verb !== 'add' && verb !== 'update') return verb === undefined ? 1 : 0;
+  if (verb !== 'add' && verb !== 'update') return verb === undefined ? 1 : skip(call, verb);
   if (!isRoot(call)) {
     err('ERROR: Unable to lock database: Permission denied\nERROR: Failed to open apk database: Permission denied\n');
     return 99;
@@ -150,7 +157,7 @@ const apk: ContainerTool = function* (call) {
 const yum: ContainerTool = function* (call) {
   const { words, out, err } = call;
   const [verb, ...names] = words.slice(1).filter((word) => !word.startsWith('-'));
-  if (verb !== 'install') return 0;
+  if (verb !== 'install') return skip(call, verb);
   if (!isRoot(call))
     return (
       err('Error: This command has to be run with superuser privileges (under the root user on most systems).\n'),
