@@ -2,9 +2,9 @@ import { enforcesPolicies, type Topology } from '../../../protocol/scenarios/top
 import type { KubeObject } from '../../apimachinery/meta.ts';
 import { policyAgentOn } from '../../components/cni/policy/agent.ts';
 import { kubeglassNote } from '../../contracts/support.ts';
+import type { Machine } from '../../engine/index.ts';
 import { findLaterKind } from '../../kinds/later-kind-names.ts';
 import { features, type Release } from '../../versions/index.ts';
-import type { Assembly } from '../assembly/assembly.ts';
 import { fieldNotes } from './field-notes.ts';
 import { ingressNotes } from '../../userland/ingress-nginx/support.ts';
 
@@ -68,8 +68,10 @@ const sources: readonly ((object: KubeObject, release: Release) => readonly stri
 export const objectNotes = (object: KubeObject, release: Release): string[] =>
   sources.flatMap((source) => source(object, release));
 
+type Hosts = ReadonlyMap<string, { readonly machine: Machine }>;
+
 /** The inspector has its own explanation of this. */
-const policyNotes = ({ kind }: KubeObject, topology: Topology, { hosts }: Assembly): string[] =>
+const policyNotes = ({ kind }: KubeObject, topology: Topology, hosts: Hosts): string[] =>
   kind === 'NetworkPolicy' &&
   !enforcesPolicies(topology) &&
   ![...hosts.values()].some(({ machine }) => policyAgentOn(machine))
@@ -81,8 +83,8 @@ const policyNotes = ({ kind }: KubeObject, topology: Topology, { hosts }: Assemb
     : [];
 
 /** The part of kubectl's context that adds its notes, and those on the objects that it writes, to `notes`. */
-export const collectNotes = (notes: Set<string>, topology: Topology, assembly: Assembly, release: Release) => ({
+export const collectNotes = (notes: Set<string>, topology: Topology, hosts: Hosts, release: Release) => ({
   onNote: (note: string): void => void notes.add(note),
   onWritten: (object: KubeObject): void =>
-    [...objectNotes(object, release), ...policyNotes(object, topology, assembly)].forEach((note) => notes.add(note)),
+    [...objectNotes(object, release), ...policyNotes(object, topology, hosts)].forEach((note) => notes.add(note)),
 });

@@ -114,7 +114,7 @@ function* kubectl(
   const context = {
     client,
     download,
-    ...collectNotes(notes, topology, assembly, assembly.apiserver.release),
+    ...collectNotes(notes, topology, assembly.hosts, assembly.apiserver.release),
     canListen: true,
     serverRelease: assembly.apiserver.release,
     ...found,

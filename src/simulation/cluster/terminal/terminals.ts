@@ -341,7 +341,7 @@ export class Terminals {
     const context = {
       client,
       student: this.student,
-      ...collectNotes(notes, topology, assembly, release),
+      ...collectNotes(notes, topology, assembly.hosts, release),
       download,
       canListen: true,
       serverRelease: this.callers.cluster().assembly.apiserver.release,
