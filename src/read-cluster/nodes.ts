@@ -1,11 +1,6 @@
-import {
-  type Amounts,
-  enforcesPolicies,
-  inspectionOf,
-  type MachineRecord,
-  type ObjectRecord,
-  type Topology,
-} from '../protocol/index.ts';
+import type { MachineRecord, ObjectRecord, Amounts, Topology } from '../protocol/index.ts';
+import { inspectionOf } from '../protocol/records/records.ts';
+import { enforcesPolicies } from '../protocol/scenarios/topology.ts';
 import { groupBy, memoized } from '../protocol/collections.ts';
 import { type Condition, conditionOf } from './objects.ts';
 import type { Tone } from './pod-status.ts';

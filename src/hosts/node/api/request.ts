@@ -60,7 +60,7 @@ function toResourceRequest(
   if (verb === undefined) return methodNotAllowed();
   if (behind !== undefined) {
     const request = forwardedRequest(method, { ...headers, authorization: undefined }, bytes);
-    return { ...path, verb, ...who, body: { path: behind + url.search, request } };
+    return { ...path, verb, ...who, body: { path: behind + url.search, ...request } };
   }
   const accept = path.subresource === 'log' ? 'object' : formOf(headers.accept ?? '');
   const query = parseQuery(parameters);

@@ -54,26 +54,21 @@ const published: readonly (readonly [address: string, text: (engine: Engine) => 
   [String.raw`pkgs\.k8s\.io/.*/Release\.key`, () => RELEASE_KEY],
 ];
 
-function noteOn(name: string, { leniency }: Engine, topology: Topology | undefined): string {
+function noteOn(name: string, topology: Topology | undefined): string {
   const note = `Kubeglass note: this URL isn't fetched. Kubeglass uses its built-in equivalent of ${name}.`;
   if (name === 'the Tigera operator') return `${note} It's only a namespace: apply custom-resources.yaml next.`;
   if (name === 'metrics-server' && topology?.bare)
     return `${note} It doesn't check the kubelets' certificates. On a real kubeadm cluster, it stays unready with an x509 error until you add --kubelet-insecure-tls.`;
   if (name === 'Flannel' && enforcesPolicies(topology))
     return `${note} Flannel ignores NetworkPolicies, but this cluster's own network plugin still enforces them.`;
-  if (name !== 'Calico') return note;
-  const policies =
-    enforcesPolicies(topology) || !(leniency.installsCalicoAsFlannel || topology?.hollow)
-      ? ''
-      : ` It doesn't enforce NetworkPolicies: for that, choose the "policy" network plugin under "Build a cluster".`;
-  return `${note}${topology?.bare ? ' It needs kubeadm init --pod-network-cidr.' : ''}${policies}`;
+  return name === 'Calico' && topology?.bare ? `${note} It needs kubeadm init --pod-network-cidr.` : note;
 }
 
 /** The built-in file for a URL, or undefined if there is none. */
 export function publishedManifest(url: string, engine: Engine, topology?: Topology): Download | undefined {
   const address = url.replace(/^https?:\/\//, '').replace(/[?#].*$/, '');
   const [, text, name] = published.find(([pattern]) => new RegExp(`^${pattern}$`).test(address)) ?? [];
-  return text && { text: text(engine), ...(name === undefined ? {} : { note: noteOn(name, engine, topology) }) };
+  return text && { text: text(engine), ...(name === undefined ? {} : { note: noteOn(name, topology) }) };
 }
 
 /** For kubectl outside a terminal, such as in a pod, where nothing is fetched. */

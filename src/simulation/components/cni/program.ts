@@ -28,8 +28,8 @@ export function cniProgram(options: CniOptions): Program {
     self.inspect = (): InspectionOf<'cni'> => plugin.inspect();
     self.details = (topic): DetailsOf<'cni'> | undefined => policyAgentOn(self.machine)?.reachOf(topic);
     self.serve('cni', (body) => plugin.answer(body as CniCall));
-    const { nodeName, policyServer } = options;
-    if (policyServer) yield* new PolicyAgent(self, nodeName, new Client(self, policyServer, AGENT)).run();
+    const { policyServer } = options;
+    if (policyServer) yield* new PolicyAgent(self, new Client(self, policyServer, AGENT)).run();
   };
 }
 

@@ -1,4 +1,4 @@
-import type { Container, ContainerConfig, CriError, ExecResult } from '../../contracts/cri.ts';
+import type { Container, ContainerConfig, CriCall, CriError, ExecResult } from '../../contracts/cri.ts';
 import type { ProgramIo, ProgramMain } from '../../contracts/programs.ts';
 import { type Process, Future } from '../../engine/index.ts';
 import type { LinuxProcess } from '../../linux/index.ts';
@@ -153,12 +153,8 @@ export class Containers {
     return null;
   }
 
-  *exec(
-    id: string,
-    command: readonly string[],
-    timeoutSeconds: number,
-    isTyped = false,
-  ): Process<ExecResult | CriError> {
+  *exec(call: CriCall & { method: 'ExecSync' }): Process<ExecResult | CriError> {
+    const { containerId: id, command, timeoutSeconds, isTyped } = call;
     const record = this.runtime.store.containers.get(id);
     if (!record?.process?.running) return { error: `container "${id}" is not running`, code: 'NotFound' };
     const lines: string[] = [];

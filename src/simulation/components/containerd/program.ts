@@ -91,7 +91,7 @@ class Containerd {
       case 'ListContainerStats':
         return containerStats(this.runtime);
       case 'ExecSync':
-        return yield* this.containers.exec(call.containerId, call.command, call.timeoutSeconds, call.isTyped);
+        return yield* this.containers.exec(call);
       case 'Exec':
         return this.sessions.exec(call, context);
       case 'Attach':

@@ -4,7 +4,7 @@ import {
   type ApiRequest,
   bytesOfContent,
   isStatusFailure,
-  type RequestHeaders,
+  type PacketAnswer,
 } from '../../../../simulation/cluster/api.ts';
 import type { ServerHost } from '../../server-host.ts';
 import { MAX_BODY_BYTES, readBody } from '../body.ts';
@@ -15,12 +15,6 @@ import { typeOfPage } from '../reply.ts';
 export interface Target {
   readonly request: ApiRequest;
   readonly port: number;
-}
-
-interface Packet {
-  readonly outcome?: 'refused' | 'no-route' | 'open';
-  readonly http?: { readonly status: number; readonly body: string };
-  readonly speaksHttp?: true;
 }
 
 /**
@@ -63,13 +57,13 @@ export class Forwards {
     if (typeof sent === 'string') return void outgoing.writeHead(413, { connection: 'close' }).end();
     const target = this.targets.get(incoming.socket)!;
     const packet = await this.ask(target, { path: url, request: forwardedRequest(method, headers, sent) });
-    if (typeof packet === 'string' || packet.http === undefined) return void incoming.socket.destroy();
+    if (typeof packet === 'string' || packet.outcome !== 'open' || !packet.http) return void incoming.socket.destroy();
     const { status, body } = packet.http;
     const bytes = bytesOfContent(body);
     outgoing.writeHead(status, { 'content-type': typeOfPage(body), 'content-length': bytes.length }).end(bytes);
   }
 
-  private ask({ request, port }: Target, http?: { path: string; request: RequestHeaders }): Promise<Packet | string> {
+  private ask({ request, port }: Target, http?: object): Promise<PacketAnswer | string> {
     return new Promise((resolve) => {
       this.serverHost.call(
         { ...request, body: { port, ...http } },
@@ -80,7 +74,7 @@ export class Forwards {
                 ? 'the server is gone'
                 : isStatusFailure(body)
                   ? (body.message ?? 'refused')
-                  : (body as Packet),
+                  : (body as PacketAnswer),
             ),
           onEvent: () => {},
           onEnd: () => {},

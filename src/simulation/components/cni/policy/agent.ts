@@ -22,7 +22,7 @@ export function* enforceWhileRunning(cni: Actor, client: Client): Process<void> 
   if (agents.has(machine)) return;
   const { netfilter } = kernelOf(engine, machine);
   try {
-    yield* new PolicyAgent(cni, machine.name, client).run();
+    yield* new PolicyAgent(cni, client).run();
     yield* new Future<void>().wait();
   } finally {
     agents.delete(machine);
@@ -43,15 +43,13 @@ export class PolicyAgent {
   private filter: PolicyFilter | undefined;
   private isFollowing = false;
   private readonly self: Actor;
-  private readonly nodeName: string;
   /** Maps IP addresses to pods across the cluster. */
   private readonly book: PodBook;
   private readonly client: Client;
 
   /** `self` is the node's CNI plugin, which reports what the agent does. */
-  constructor(self: Actor, nodeName: string, client: Client) {
+  constructor(self: Actor, client: Client) {
     this.self = self;
-    this.nodeName = nodeName;
     this.client = client;
     this.book = podBookOf(self.engine);
   }
@@ -97,10 +95,10 @@ export class PolicyAgent {
   }
 
   private follow(informers: SharedInformerFactory): void {
-    const { book } = this;
+    const [{ book }, { name }] = [this, this.self.machine];
     this.isFollowing = true;
     const namespaces = informers.informer(resources.namespaces);
-    const pods = informers.informer(resources.pods, { query: { fieldSelector: `spec.nodeName=${this.nodeName}` } });
+    const pods = informers.informer(resources.pods, { query: { fieldSelector: `spec.nodeName=${name}` } });
     pods.addHandler({
       onWrite: (pod) => book.put(pod),
       onDelete: (pod) => {
@@ -116,7 +114,7 @@ export class PolicyAgent {
   /** Installs the filter once the informers have synced. Until then, the previous filter stays in effect. */
   private *install(informers: SharedInformerFactory, labelsOf: LabelsOf): Process<void> {
     const { PolicyFilter } = yield* policyFilterModule.load();
-    const filter = (this.filter = new PolicyFilter(this.self, this.nodeName, labelsOf));
+    const filter = (this.filter = new PolicyFilter(this.self, this.self.machine.name, labelsOf));
     for (const policy of this.known.values()) filter.enforcer.set(policy);
     yield* informers.waitForSync();
     filter.install();

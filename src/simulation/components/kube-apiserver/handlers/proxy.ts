@@ -9,8 +9,9 @@ import {
   serviceUnavailable,
   type Status,
 } from '../../../apimachinery/status.ts';
+import type { HttpCall } from '../../../apimachinery/http-request.ts';
 import { refuses } from '../../../contracts/leniency.ts';
-import type { HttpAnswer, PacketAnswer, RequestHeaders } from '../../../contracts/programs.ts';
+import type { HttpAnswer, PacketAnswer } from '../../../contracts/programs.ts';
 import { isNetworkFailure, type Process } from '../../../engine/index.ts';
 import { kernelOf } from '../../../linux/index.ts';
 import { dialProblems, readyBackends } from '../backends.ts';
@@ -19,12 +20,6 @@ import type { ApiServer } from '../server.ts';
 
 const TIMEOUT_US = 30_000_000;
 const KUBELET_PORT = '10250';
-
-interface ProxyCall {
-  /** With the query. */
-  readonly path?: string;
-  readonly request?: RequestHeaders;
-}
 
 /** The destination of a proxied request. */
 interface Location {
@@ -41,20 +36,21 @@ interface Named {
 }
 
 /**
- * Proxies an HTTP request to a pod, a Service's pod, or a node. The request body is a `ProxyCall`, and the response is
+ * Proxies an HTTP request to a pod, a Service's pod, or a node. The request body is an `HttpCall`, and the response is
  * `{http}`. Source: kubernetes v1.32 pkg/registry/core/{pod,service,node}, ResourceLocation; apimachinery
  * pkg/util/proxy/transport.go, RoundTrip. Differs: the API server's proxy adds no `X-Forwarded` headers, and
  * doesn't rewrite links or redirects. A kubelet answers only GET and HEAD.
  */
 export function* proxy(server: ApiServer, scope: Scope): Process<ApiResponse<unknown>> {
-  const { path = '', request = {} } = (scope.request.body ?? {}) as ProxyCall;
+  const { path, method, agent, headers, data } = (scope.request.body ?? {}) as Partial<HttpCall>;
+  const call = { path: path || '/', method, agent, headers, data };
   const { resource } = scope.resource.kind;
   const named = nameOf(scope.name);
   if (named === undefined) return respond(badRequest(`invalid ${resource.slice(0, -1)} request "${scope.name}"`));
   if (resource === 'nodes' && (named.port === '' || named.port === KUBELET_PORT))
-    return respond(yield* askKubelet(server, named.name, path || '/', request));
+    return respond(yield* askKubelet(server, named.name, call));
   const location = locationOf(server, scope, resource, named);
-  return respond(isStatusFailure(location) ? location : yield* askPort(server, scope, location, path || '/', request));
+  return respond(isStatusFailure(location) ? location : yield* askPort(server, scope, location, call));
 }
 
 /** Source: apimachinery pkg/util/net/port_split.go, SplitSchemeNamePort. */
@@ -105,16 +101,10 @@ function endpointOf(
 
 type Answer = { readonly http: HttpAnswer } | Status;
 
-function* askPort(
-  server: ApiServer,
-  scope: Scope,
-  { ip, port, secure }: Location,
-  path: string,
-  { method, agent, headers, data }: RequestHeaders,
-): Process<Answer> {
+function* askPort(server: ApiServer, scope: Scope, { ip, port, secure }: Location, call: HttpCall): Process<Answer> {
   const { engine, machine } = server.self;
   const { about } = scope.place();
-  const packet = { ip, port, protocol: 'HTTP', path, secure, method, agent, headers, data };
+  const packet = { ip, port, protocol: 'HTTP', secure, ...call };
   const reply = (yield* kernelOf(engine, machine).routing.send('', packet, about, TIMEOUT_US)) as
     PacketAnswer | { readonly outcome: 'timeout' };
   if (reply.outcome === 'open' && reply.http !== undefined) return { http: reply.http };
@@ -123,12 +113,7 @@ function* askPort(
 
 const unreachable = (why: string): Status => serviceUnavailable(`error trying to reach service: ${why}`);
 
-function* askKubelet(
-  server: ApiServer,
-  node: string,
-  path: string,
-  { method = 'GET' }: RequestHeaders,
-): Process<Answer> {
+function* askKubelet(server: ApiServer, node: string, { path, method = 'GET' }: HttpCall): Process<Answer> {
   if (method !== 'GET' && method !== 'HEAD' && refuses(server.self.engine.leniency, 9))
     return failure(405, 'MethodNotAllowed', `Kubeglass doesn't simulate a ${method} request to a kubelet`);
   const kubelet = server.options.kubelet?.(node);

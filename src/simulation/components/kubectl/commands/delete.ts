@@ -34,7 +34,7 @@ export const deleteCommand: Command = {
     bool('interactive', 'i'),
   ],
   *run(session, { args, flags }) {
-    if (flags.text('raw') !== '') return yield* raw(session, 'delete', flags.text('raw'));
+    if (flags.text('raw') !== '') return yield* raw(session, 'DELETE', flags.text('raw'));
     if (!['', 'name'].includes(flags.text('output')))
       fail(`unexpected -o output mode: ${flags.text('output')}. We only support '-o name'`);
     warnOfBoolean(session, flags.text('cascade'));

@@ -44,7 +44,7 @@ export const get: Command = {
     if (flags.text('raw') !== '') {
       if (args.length > 0) fail('arguments may not be passed when --raw is specified');
       if (flags.text('output') !== '') fail('--raw and --output are mutually exclusive');
-      return yield* raw(session, 'get', flags.text('raw'));
+      return yield* raw(session, 'GET', flags.text('raw'));
     }
     if (args.length === 0 && flags.list('filename').length === 0 && flags.text('kustomize') === '') {
       session.err(

@@ -1,8 +1,7 @@
-import { readJson } from '../../../apimachinery/json-syntax.ts';
 import type { KubeObject } from '../../../apimachinery/meta.ts';
-import { parsePath, type ResourcePath, verbOf } from '../../../apimachinery/request-path.ts';
-import { badRequest, failure, isStatusFailure } from '../../../apimachinery/status.ts';
+import { badRequest, isStatusFailure } from '../../../apimachinery/status.ts';
 import { isConnectionFailure } from '../../../client-go/index.ts';
+import { apiRequestOf } from '../../../apimachinery/http-request.ts';
 import type { HttpAnswer, PacketRequest } from '../../../contracts/programs.ts';
 import { type Process, Signal } from '../../../engine/index.ts';
 import { bool, text } from '../arguments/flags.ts';
@@ -10,7 +9,7 @@ import type { Command } from '../command.ts';
 import { fail, KubectlError } from '../errors.ts';
 import { LocalPorts } from '../listen.ts';
 import type { Request, Session } from '../session.ts';
-import { queryOf, rawLog, textOf } from './raw.ts';
+import { rawLog, textOf } from './raw.ts';
 
 const LOCAL_HOST = /^(localhost|127\.0\.0\.1|\[::1\])(:\d+)?$/;
 const REJECTED_PATH = /^\/api\/.*\/pods\/.*\/(exec|attach)/;
@@ -56,47 +55,29 @@ export const proxy: Command = {
 };
 
 function* answer(session: Session, packet: PacketRequest): Process<HttpAnswer> {
-  const [path, search = ''] = packet.path.split(/\?(.*)/s);
   try {
-    const place = parsePath(path);
-    if (place) return yield* resource(session, packet, place, search);
+    const request = apiRequestOf(packet);
+    if (request) return 'code' in request ? json(request) : yield* resource(session, request, packet.path);
     const { code, body } = yield* session.fetch(packet.path);
     return typeof body === 'string' ? { status: code, body } : json(body, code);
   } catch (error) {
-    if (error instanceof URIError || error instanceof KubectlError) return json(badRequest(error.message));
+    if (error instanceof KubectlError) return json(badRequest(error.message));
     throw error;
   }
 }
 
-function* resource(
-  session: Session,
-  { method = 'GET', agent, data, headers }: PacketRequest,
-  { behind = '', watched, ...place }: ResourcePath,
-  search: string,
-): Process<HttpAnswer> {
-  const verb = verbOf(method === 'HEAD' ? 'GET' : method, place, false);
-  if (verb === undefined)
-    return json(failure(405, 'MethodNotAllowed', 'the server does not allow this method on the requested resource'));
-  if (verb === 'connect') return json(badRequest('Upgrade request required'));
-  if (place.subresource === 'proxy') {
-    const body = { path: search === '' ? behind : `${behind}?${search}`, request: { method, agent, data, headers } };
-    const reply = yield* session.send<{ readonly http: HttpAnswer }>({ ...place, verb, body });
-    return isStatusFailure(reply) ? json(reply) : (reply as { readonly http: HttpAnswer }).http;
-  }
-  if (watched || /(^|&)(watch|follow)=(1|true)/.test(search))
+function* resource(session: Session, request: Request, uri: string): Process<HttpAnswer> {
+  const { verb, subresource } = request;
+  if (verb === 'watch' || (subresource === 'log' && /[?&]follow=(1|true)/.test(uri)))
     return { status: 501, body: 'Streaming through kubectl proxy is not simulated. Use kubectl get -w or logs -f.\n' };
-  if (place.subresource === 'log') return yield* log(session, { ...place, verb }, search);
-  const body = data === undefined ? { value: undefined } : readJson(data);
-  if ('error' in body) return json(badRequest(body.error));
-  const contentType = verb === 'patch' ? { contentType: headers?.['content-type'] as Request['contentType'] } : {};
-  const reply = yield* session.send({ ...place, verb, query: queryOf(search), body: body.value, ...contentType });
+  if (subresource === 'log') {
+    const text = yield* rawLog(session, request, uri);
+    return typeof text === 'string' ? { status: 200, body: text } : json(text);
+  }
+  const reply = yield* session.send(request);
   if (isStatusFailure(reply)) return json(reply);
+  if (subresource === 'proxy') return (reply as unknown as { readonly http: HttpAnswer }).http;
   return json(JSON.parse(textOf(reply as KubeObject)), verb === 'create' ? 201 : 200);
-}
-
-function* log(session: Session, request: Request, search: string): Process<HttpAnswer> {
-  const text = yield* rawLog(session, request, search);
-  return typeof text === 'string' ? { status: 200, body: text } : json(text);
 }
 
 /** The API server indents JSON for curl, wget and browsers. */

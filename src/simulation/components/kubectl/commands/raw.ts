@@ -1,10 +1,10 @@
 import { quote } from '../../../apimachinery/go-format.ts';
 import { goEscaped } from '../../../apimachinery/json-escapes.ts';
-import { readJson } from '../../../apimachinery/json-syntax.ts';
 import type { KubeObject } from '../../../apimachinery/meta.ts';
 import type { Process } from '../../../engine/index.ts';
-import type { ApiQuery, WatchEvent } from '../../../apimachinery/request.ts';
-import { badRequest, failure, isStatusFailure, type Status } from '../../../apimachinery/status.ts';
+import type { WatchEvent } from '../../../apimachinery/request.ts';
+import { failure, isStatusFailure, type Status } from '../../../apimachinery/status.ts';
+import { apiRequestOf, numberError, pairsOf } from '../../../apimachinery/http-request.ts';
 import type { HttpAnswer } from '../../../contracts/programs.ts';
 import type { WatchAnswer } from '../../../client-go/index.ts';
 import { inGoOrder, isCustomKind } from '../../../kinds/schema/in-go-order.ts';
@@ -30,54 +30,29 @@ function errorOf(code: number, body: unknown): Status {
   return failure(code, 'InternalError', message);
 }
 
-interface RawPlace extends Pick<Request, 'group' | 'version' | 'resource' | 'namespace' | 'name' | 'subresource'> {
-  /** The path segments after the subresource. */
-  readonly behind: readonly string[];
-}
-
-const METHODS = { get: 'GET', create: 'POST', update: 'PUT', delete: 'DELETE' } as const;
-
 const fileText = ({ stdin = '', context }: Session, file: string): string =>
   file === '-' ? stdin : (context.readFile?.(file) ?? fail(`open ${file}: no such file or directory`));
 
-/** A real server would return this error, but here requests carry already parsed bodies. */
-function parsed(text: string): unknown {
-  const read = readJson(text);
-  return 'value' in read
-    ? read.value
-    : failWith(badRequest(`couldn't get version/kind; json parse error: ${read.error}`));
-}
-
-/** `--raw PATH`: requests exactly that path and prints the response unchanged. */
-export function* raw(session: Session, method: keyof typeof METHODS, uri: string, file = '-'): Process<void> {
-  const [path, search = ''] = uri.split('?');
-  if (!path.startsWith('/')) fail(`--raw must be a valid URL path: parse "${uri}": invalid URI for request`);
-  const found = placeOfPath(path);
-  if (!found) return yield* document(session, uri);
-  const { behind, ...place } = found;
-  const data = method === 'create' || method === 'update' ? fileText(session, file) : undefined;
-  if (place.subresource === 'proxy') {
-    const rest = `${behind.map((part) => `/${part}`).join('')}${path.endsWith('/') ? '/' : ''}`;
-    const body = { path: search === '' ? rest : `${rest}?${search}`, request: { method: METHODS[method], data } };
-    return yield* page(session, { ...place, verb: method, body });
-  }
-  if (place.subresource === 'log') {
-    const log = yield* rawLog(session, { ...place, verb: method }, search);
+/** `--raw PATH`: requests exactly that path, with `file` as the body, and prints the response unchanged. */
+export function* raw(session: Session, method: string, uri: string, file?: string): Process<void> {
+  if (!uri.startsWith('/')) fail(`--raw must be a valid URL path: parse "${uri}": invalid URI for request`);
+  const request = apiRequestOf({ method, path: uri, data: file && fileText(session, file) });
+  if (!request) return yield* document(session, uri);
+  if ('code' in request) return failWith(request);
+  if (request.subresource === 'proxy') return yield* page(session, request);
+  if (request.subresource === 'log') {
+    const log = yield* rawLog(session, request, uri);
     return typeof log === 'string' ? session.out(log) : failWith(log);
   }
-  const query = queryOf(search);
-  // Any `watch` value other than 0 or false is true. A single object is always a get, never a watch.
-  const watching = place.name === undefined && /(^|&)watch(=(?!(0|false)(&|$))|&|$)/i.test(search);
-  const verb = method === 'get' ? (watching ? 'watch' : place.name === undefined ? 'list' : 'get') : method;
-  const reply = yield* session.send({ ...place, verb, query, body: data === undefined ? undefined : parsed(data) });
+  const reply = yield* session.send(request);
   if (isStatusFailure(reply)) failWith(reply);
-  if (watching) yield* follow(session, reply as unknown as WatchAnswer, query.timeoutSeconds);
+  if (request.verb === 'watch') yield* follow(session, reply as unknown as WatchAnswer, request.query?.timeoutSeconds);
   else session.line(textOf(reply as KubeObject));
 }
 
 /** Reads a log with the options in a URL's query. */
-export function* rawLog(session: Session, request: Request, search: string): Process<string | Status> {
-  const query = Object.fromEntries(pairsOf(search));
+export function* rawLog(session: Session, request: Request, uri: string): Process<string | Status> {
+  const query = Object.fromEntries(pairsOf(uri.split('?')[1] ?? ''));
   const isOn = (name: string): boolean => /^(1|true)$/.test(query[name] ?? '');
   if (isOn('follow')) fail('following a log with --raw is not simulated. Use kubectl logs -f.');
   const { container, sinceTime, sinceSeconds, tailLines, limitBytes } = query;
@@ -123,55 +98,7 @@ export function textOf(body: KubeObject): string {
   return `{"kind":"${kind}","apiVersion":"${apiVersion}","metadata":${JSON.stringify(metadata)},"items":[${texts.map((text) => text.replace(/^\{"kind":"\w*","apiVersion":"[^"]*",/, '{')).join(',')}]}`;
 }
 
-/** `/api/v1/namespaces/page/pods/web/log` and the like. */
-function placeOfPath(path: string): RawPlace | undefined {
-  const parts = path.split('/').filter((part) => part !== '');
-  const core = parts[0] === 'api';
-  if (!core && parts[0] !== 'apis') return undefined;
-  const [group, version, ...rest] = core ? ['', parts[1], ...parts.slice(2)] : parts.slice(1);
-  if (version === undefined || rest.length === 0) return undefined;
-  const namespaced = rest[0] === 'namespaces' && rest.length > 2;
-  const [resource, name, subresource, ...behind] = namespaced ? rest.slice(2) : rest;
-  return { group, version, resource, name, subresource, behind, ...(namespaced ? { namespace: rest[1] } : {}) };
-}
-
-const textual = [
-  'labelSelector',
-  'fieldSelector',
-  'resourceVersion',
-  'resourceVersionMatch',
-  'continue',
-  'fieldManager',
-  'fieldValidation',
-  'propagationPolicy',
-];
-const numeric = ['limit', 'timeoutSeconds', 'gracePeriodSeconds'];
-const flags = ['allowWatchBookmarks', 'sendInitialEvents', 'orphanDependents', 'force'];
-
-const pairsOf = (search: string): (readonly [string, string])[] =>
-  search
-    .split('&')
-    .filter((pair) => pair !== '')
-    .map((pair) => [pair.split('=')[0], decodeURIComponent(pair.slice(pair.indexOf('=') + 1))] as const);
-
-export function queryOf(search: string): ApiQuery {
-  const pairs = pairsOf(search);
-  const texts = pairs.filter(([key]) => textual.includes(key));
-  const numbers = pairs.filter(([key]) => numeric.includes(key)).map(([key, value]) => [key, numberOf(value)] as const);
-  const switches = pairs
-    .filter(([key]) => flags.includes(key))
-    .map(([key, value]) => [key, value === '1' || value === 'true'] as const);
-  const dryRun = pairs.filter(([key]) => key === 'dryRun').map(([, value]) => value);
-  return Object.fromEntries([
-    ...texts,
-    ...numbers,
-    ...switches,
-    ...(dryRun.length > 0 ? [['dryRun', dryRun] as const] : []),
-  ]);
-}
-
-/** Produces the server's error for an invalid number, because requests here carry already parsed values. */
 function numberOf(text: string): number {
-  if (!/^[+-]?\d+$/.test(text)) failWith(badRequest(`strconv.ParseInt: parsing ${quote(text)}: invalid syntax`));
-  return Number(text);
+  const error = numberError(text);
+  return error ? failWith(error) : Number(text);
 }

@@ -32,7 +32,8 @@ export const replace: Command = {
     text('subresource'),
   ],
   *run(session, { flags }) {
-    if (flags.text('raw') !== '') return yield* raw(session, 'update', flags.text('raw'), flags.list('filename')[0]);
+    if (flags.text('raw') !== '')
+      return yield* raw(session, 'PUT', flags.text('raw'), flags.list('filename')[0] ?? '-');
     if (flags.list('filename').length === 0 && flags.text('kustomize') === '') fail('must specify one of -f and -k');
     if (flags.bool('force') && dryRunOf(flags) !== 'none') fail('--dry-run can not be used when --force is set');
     const { objects, failures } = yield* readManifests(session, flags);

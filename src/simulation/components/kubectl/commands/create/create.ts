@@ -47,7 +47,8 @@ export const create: Command = {
     token,
   ],
   *run(session, { args, flags, path }) {
-    if (flags.text('raw') !== '') return yield* raw(session, 'create', flags.text('raw'), flags.list('filename')[0]);
+    if (flags.text('raw') !== '')
+      return yield* raw(session, 'POST', flags.text('raw'), flags.list('filename')[0] ?? '-');
     if (args.length > 0) usage(`Unexpected args: [${args.join(' ')}]`, path);
     if (flags.list('filename').length === 0 && flags.text('kustomize') === '') fail('must specify one of -f and -k');
     if (flags.list('filename').length > 0 && flags.text('kustomize') !== '')
