@@ -4,12 +4,14 @@ import './qr-code.css';
 
 /** A code with more modules on a side than this cannot be read off a projector. */
 const MOST_MODULES = 125;
+/** The quiet zone that ISO/IEC 18004 requires on each side. */
+const MARGIN_MODULES = 4;
 
 /** Returns the QR code as one SVG path, or undefined if the text is too long for a phone to scan. */
 function pathOf(text: string): { readonly d: string; readonly size: number } | undefined {
   try {
-    const { size, data } = encode(text, { ecc: 'L', border: 3 });
-    if (size > MOST_MODULES + 6) return undefined;
+    const { size, data } = encode(text, { ecc: 'L', border: MARGIN_MODULES });
+    if (size > MOST_MODULES + 2 * MARGIN_MODULES) return undefined;
     return {
       size,
       d: data.flatMap((row, y) => row.flatMap((dark, x) => (dark ? [`M${x} ${y}h1v1h-1z`] : []))).join(''),
