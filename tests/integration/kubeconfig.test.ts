@@ -3,7 +3,7 @@ import { chmodSync, existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, wr
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { delimiter, join } from 'node:path';
 import { promisify } from 'node:util';
 import { afterAll, afterEach, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { main } from '../../src/hosts/node/main.ts';
@@ -80,7 +80,9 @@ describe('a kubeconfig that cannot be written is told, and nothing goes on runni
     const path = join(folder, 'others');
     const text = 'kind: Config\nclusters:\n- name: work\n  cluster: {server: "https://work.example"}\n';
     writeFileSync(path, text);
-    expect(await serve('--kubeconfig', path)).toContain('contains other clusters, which would be lost: work.');
+    const message = await serve('--kubeconfig', path);
+    expect(message).toContain('contains other clusters, which would be lost: work.');
+    expect(message).toContain(`set KUBECONFIG to ${path}${delimiter}NEW`);
     expect(readFileSync(path, 'utf8')).toBe(text);
     writeFileSync(path, '');
     for (let i = 0; i < 2; i++) {

@@ -1,5 +1,5 @@
 import { closeSync, statSync, readFileSync, writeFileSync } from 'node:fs';
-import { dirname } from 'node:path';
+import { delimiter, dirname } from 'node:path';
 import { readYaml } from '../../yaml/index.ts';
 import { openPrivate } from './data/private-file.ts';
 
@@ -17,7 +17,7 @@ export function writeKubeconfig(path: string, text: string): void {
   const others = otherClusters(path);
   if (others.length > 0)
     throw new Error(
-      `--kubeconfig ${path}: contains other clusters, which would be lost: ${others.join(', ')}. Choose a new file; KUBECONFIG=${path}:NEW lets kubectl see both`,
+      `--kubeconfig ${path}: contains other clusters, which would be lost: ${others.join(', ')}. Choose a new file; kubectl sees both if you set KUBECONFIG to ${path}${delimiter}NEW`,
     );
   try {
     const descriptor = openPrivate(path, 'w');
