@@ -1,5 +1,6 @@
 import { getOrInsert } from '../../../protocol/collections.ts';
 import type { Flow, Tables, TableTool, Translate } from '../../linux/index.ts';
+import { Affinity } from './affinity.ts';
 import { type ProxyNode, portsOf, type ServicePort, type SyncedService } from './service-ports.ts';
 
 /**
@@ -28,6 +29,9 @@ const entrancesOf = ({ service: { spec } }: SyncedService): Entrance[] => [
 export class Services {
   readonly place: ProxyNode;
   readonly nowUs: () => number;
+  readonly affinity = new Affinity();
+  /** Called with the ports of a Service that is deleted. */
+  onDelete: ((ports: readonly ServicePort[]) => void) | undefined;
   private readonly byKey = new Map<string, SyncedService>();
   /** Both are created on the first packet, because most nodes in a large cluster never see one. */
   private byEntrance: Map<Entrance, SyncedService> | undefined;
@@ -53,6 +57,8 @@ export class Services {
     const before = byKey.get(key);
     if (synced) byKey.set(key, synced);
     else byKey.delete(key);
+    this.affinity.prune(key, () => (synced ? portsOf(synced, this.place) : []));
+    if (before && !synced) this.onDelete?.(portsOf(before, this.place));
     if (!byEntrance) return;
     // Another Service may already have taken over an address or port in the same sync.
     if (before)

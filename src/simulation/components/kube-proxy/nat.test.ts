@@ -24,7 +24,7 @@ function nat(spec: object, ...addresses: string[]) {
       { ip: '10.96.0.5', port: 80, protocol: 'tcp', source: '10.244.9.9', local: false, forwarded: false, ...flow },
       (bound) => turn++ % bound,
     );
-  return { send, clock };
+  return { send, clock, services, synced };
 }
 
 test('a Service leads to each of its endpoints, another port of it to nobody', () => {
@@ -74,4 +74,17 @@ test('what no endpoint may serve is refused when there is none at all, and dropp
   });
   expect(nat({ internalTrafficPolicy: 'Local' }, '10.244.0.2').send()).toBe('drop');
   expect(nat({ internalTrafficPolicy: 'Local' }).send()).toBe('reject');
+});
+
+test.each<[string, (synced: SyncedService) => SyncedService | undefined, string]>([
+  ['is deleted', () => undefined, '10.244.1.2'],
+  ['loses its endpoints', (synced) => ({ ...synced, slices: [] }), '10.244.1.2'],
+  ['has no affinity', () => nat({}, '10.244.0.2', '10.244.1.2').synced, '10.244.1.2'],
+  ['loses only another endpoint', () => nat({ sessionAffinity: 'ClientIP' }, '10.244.0.2').synced, '10.244.0.2'],
+])("a client's endpoint after its Service %s for a while", (_, changed, ip) => {
+  const { send, services, synced } = nat({ sessionAffinity: 'ClientIP' }, '10.244.0.2', '10.244.1.2');
+  expect(send()).toMatchObject({ ip: '10.244.0.2' });
+  services.set('default/web', changed(synced));
+  services.set('default/web', synced);
+  expect(send()).toMatchObject({ ip });
 });

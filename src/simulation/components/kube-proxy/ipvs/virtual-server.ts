@@ -12,10 +12,9 @@ export interface RealServer extends Address {
   readonly inactive: number;
 }
 
-/** The kernel's state for one virtual server: its last pick, its connections, and its client affinity. */
+/** The kernel's state for one virtual server: its last pick and its connections. */
 export class VirtualServer {
   private readonly connections = new Map<string, Connections>();
-  private readonly clients = new Map<string, { readonly name: string; readonly seenUs: number }>();
   private last = '';
   private readonly protocol: string;
   private readonly scheduler: SchedulerName;
@@ -53,18 +52,13 @@ export class VirtualServer {
   choose(
     endpoints: readonly Address[],
     { source, connections = 1 }: Flow,
-    persistentSeconds: number,
     nowUs: number,
+    persist: (servers: readonly RealServer[], pick: () => RealServer) => RealServer,
   ): PacketVerdict {
     const servers = this.servers(endpoints, nowUs).filter(({ weight }) => weight > 0);
     if (servers.length === 0) return 'reject';
-    const client = persistentSeconds > 0 ? this.clients.get(source) : undefined;
-    const isKnown = client !== undefined && nowUs - client.seenUs < persistentSeconds * 1_000_000;
-    const server =
-      (isKnown ? servers.find(({ name }) => name === client.name) : undefined) ??
-      schedulerOf(this.scheduler)(servers, this.last, source);
+    const server = persist(servers, () => schedulerOf(this.scheduler)(servers, this.last, source));
     this.last = server.name;
-    if (persistentSeconds > 0) this.clients.set(source, { name: server.name, seenUs: nowUs });
     const known = this.connections.get(server.name) ?? new Connections(this.protocol);
     this.connections.set(server.name, known);
     known.add(connections, nowUs);

@@ -27,6 +27,10 @@ export class VirtualServers {
   constructor(services: Services, scheduler: SchedulerName) {
     this.services = services;
     this.scheduler = scheduler;
+    services.onDelete = (ports) => {
+      for (const port of ports)
+        for (const place of placesOf(port, services.place.nodeIP)) this.states.delete(keyOf(port, place));
+    };
   }
 
   translate(flow: Flow): PacketVerdict {
@@ -39,11 +43,9 @@ export class VirtualServers {
     const place = atNode ? onNode! : atCluster!;
     // The packet would arrive, but the reply would come from an address that the client never contacted.
     if (place.isLocal && port.local.length === 0 && port.endpoints.length > 0 && flow.forwarded) return 'drop';
-    const chosen = this.stateOf(port, place).choose(
-      endpointsFor(port, place),
-      flow,
-      port.sessionAffinitySeconds,
-      this.services.nowUs(),
+    const nowUs = this.services.nowUs();
+    const chosen = this.stateOf(port, place).choose(endpointsFor(port, place), flow, nowUs, (servers, pick) =>
+      this.services.affinity.choose(port, `${place.ip} ${flow.source}`, nowUs, servers, pick),
     );
     return typeof chosen === 'object' && atNode && !place.isLocal ? { ...chosen, masquerade: true } : chosen;
   }
@@ -68,11 +70,12 @@ export class VirtualServers {
     );
   }
 
-  private stateOf({ protocol }: ServicePort, { ip, port }: Address): VirtualServer {
-    const key = `${protocol} ${ip}:${port}`;
-    return getOrInsert(this.states, key, () => new VirtualServer(protocol, this.scheduler));
+  private stateOf(port: ServicePort, place: Address): VirtualServer {
+    return getOrInsert(this.states, keyOf(port, place), () => new VirtualServer(port.protocol, this.scheduler));
   }
 }
+
+const keyOf = ({ protocol }: ServicePort, { ip, port }: Address): string => `${protocol} ${ip}:${port}`;
 
 function placesOf(port: ServicePort, nodeIP: string): ServiceAddress[] {
   const cluster: ServiceAddress = { ip: port.clusterIP, port: port.port, isLocal: port.internalPolicy === 'Local' };

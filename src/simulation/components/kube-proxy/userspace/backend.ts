@@ -10,7 +10,7 @@ import { ownPort, Sockets } from './sockets.ts';
  * opens a second connection to a pod. Source: kubernetes v1.25 pkg/proxy/userspace/proxier.go.
  */
 export function userspaceBackend(services: Services, self: Actor, kernel: Kernel): Backend {
-  const sockets = new Sockets(self, kernel);
+  const sockets = new Sockets(self, kernel, services.affinity);
   const { nodeIP } = services.place;
   return {
     tables: { 'iptables-save': () => saveText('nat', chainsOf(services.ports, nodeIP)) },

@@ -2,6 +2,7 @@ import { fnv1a32 } from '../../../apimachinery/hash.ts';
 import type { PacketAnswer } from '../../../contracts/programs.ts';
 import { type Actor, isNetworkFailure, type Process } from '../../../engine/index.ts';
 import { type Kernel, methodOf, type Packet } from '../../../linux/index.ts';
+import type { Affinity } from '../affinity.ts';
 import type { Address, ServicePort } from '../service-ports.ts';
 
 /**
@@ -23,23 +24,19 @@ const TIMEOUT = Object.freeze({ outcome: 'timeout' });
 export const ownPort = ({ portName, protocol }: ServicePort): number =>
   FIRST_PORT + (fnv1a32(`${portName} ${protocol}`) % PORTS);
 
-interface Turn {
-  next: number;
-  /** The endpoint that each client last used, for Services with session affinity. */
-  readonly known: Map<string, string>;
-}
-
 /**
  * Proxies connections through the process, with one from the client and one to a pod. If a pod doesn't respond, it
  * tries the next.
  */
 export class Sockets {
   private readonly ports = new Map<number, ServicePort>();
-  private readonly turns = new Map<string, Turn>();
+  private readonly turns = new Map<string, number>();
   private readonly self: Actor;
   private readonly kernel: Kernel;
+  private readonly affinity: Affinity;
 
-  constructor(self: Actor, kernel: Kernel) {
+  constructor(self: Actor, kernel: Kernel, affinity: Affinity) {
+    this.affinity = affinity;
     this.self = self;
     this.kernel = kernel;
     self.serve('packet', (body) => this.accept(body as Packet));
@@ -78,7 +75,7 @@ export class Sockets {
         packet.protocol === 'UDP' ||
         (yield* this.send({ ...pod, protocol: 'TCP' }, port, timeoutUs)).outcome === 'open';
       if (!dialled) {
-        this.turns.get(port.portName)!.known.clear();
+        this.affinity.prune(port.portName.split(':')[0], () => []);
         continue;
       }
       if (packet.trail) packet.trail.ip = pod.ip;
@@ -92,14 +89,13 @@ export class Sockets {
    * pkg/proxy/userspace/roundrobin.go.
    */
   private choose(port: ServicePort, { source = '' }: Packet): Address | undefined {
-    const { endpoints } = port;
-    let turn = this.turns.get(port.portName);
-    if (!turn) this.turns.set(port.portName, (turn = { next: 0, known: new Map() }));
-    const known = port.sessionAffinitySeconds > 0 ? turn.known.get(source) : undefined;
-    const same = endpoints.find(({ ip }) => ip === known);
-    const pod = same ?? endpoints[turn.next++ % Math.max(1, endpoints.length)];
-    if (pod && port.sessionAffinitySeconds > 0) turn.known.set(source, pod.ip);
-    return pod;
+    const { endpoints, portName } = port;
+    if (endpoints.length === 0) return undefined;
+    return this.affinity.choose(port, source, this.self.engine.nowUs, endpoints, () => {
+      const turn = this.turns.get(portName) ?? 0;
+      this.turns.set(portName, turn + 1);
+      return endpoints[turn % endpoints.length];
+    });
   }
 
   /** Connects from the node's own address, so pods never see the client's IP. */
