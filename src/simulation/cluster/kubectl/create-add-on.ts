@@ -19,7 +19,8 @@ export function* createAddOn(client: Client, addOn: 'dns' | 'network-policy', to
     const resource = `${body.kind.toLowerCase()}s`;
     const { namespace } = body.metadata;
     const { code } = yield* client.send({ verb: 'create', group, version, resource, namespace, body });
-    if (code !== 201 && code !== 409) return false;
+    // A Service that already exists is refused with 422, because its cluster IP is taken.
+    if (code !== 201 && code !== 409 && !(code === 422 && body.kind === 'Service')) return false;
   }
   return true;
 }
