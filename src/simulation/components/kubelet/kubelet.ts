@@ -298,7 +298,7 @@ export class Kubelet extends KubeletComponent implements PodSyncer, EvictionHost
     const { pod, uid } = worker;
     const runtimePod = this.cache.newest(uid);
     this.statuses.set(pod, this.generate(worker, runtimePod, false));
-    this.prober.stopLivenessAndStartup(uid);
+    this.prober.stopLivenessAndStartup(pod);
     const error = yield* this.runtime.killer.pod(pod, runtimePod, worker.graceSeconds ?? graceOf(pod));
     if (error !== undefined) return error;
     this.prober.removePod(uid);

@@ -74,7 +74,7 @@ function planFor(
 
 /** Applies a backoff so that a daemon pod that fails immediately isn't recreated in a tight loop. */
 function mayReplace(controller: DaemonSetController, set: DaemonSetObject, pod: PodObject): boolean {
-  const key = `${set.metadata.uid}/${targetNode(pod)}`;
+  const key = `${set.metadata.uid}/${set.status?.observedGeneration}/${targetNode(pod)}`;
   const { nowUs } = controller.context;
   const known = controller.backoff.get(key);
   if (known && known.untilUs > nowUs) {

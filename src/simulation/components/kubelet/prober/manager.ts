@@ -72,14 +72,14 @@ export class ProbeManager extends KubeletComponent implements ProbeResults, Fail
     for (const worker of workers) worker.start();
   }
 
-  stopLivenessAndStartup(uid: string): void {
+  /** Sidecars keep their probes while the pod terminates, although a failure no longer restarts them. */
+  stopLivenessAndStartup({ metadata, spec }: PodObject): void {
+    const [uid, containers] = [metadata.uid!, spec!.containers.map(({ name }) => name)];
     const workers = this.workers.get(uid);
     if (!workers) return;
-    for (const worker of workers) if (worker.type !== 'readiness') worker.stop();
-    this.workers.set(
-      uid,
-      workers.filter((worker) => worker.type === 'readiness'),
-    );
+    const kept = workers.filter(({ type, spec }) => type === 'readiness' || !containers.includes(spec.name));
+    for (const worker of workers) if (!kept.includes(worker)) worker.stop();
+    this.workers.set(uid, kept);
   }
 
   removePod(uid: string): void {
@@ -90,12 +90,15 @@ export class ProbeManager extends KubeletComponent implements ProbeResults, Fail
   isStarted(podUid: string, container: string, containerId: string): boolean {
     const result = this.results.startup.get(containerId);
     if (result !== undefined) return result === 'success';
-    return !this.triggerOf(podUid, container, 'startup') || this.inherited(podUid, containerId, 'startup');
+    return !this.workerOf(podUid, container, 'startup') || this.inherited(podUid, containerId, 'startup');
   }
 
   isReady(podUid: string, container: string, containerId: string): boolean {
     const result = this.results.readiness.get(containerId);
-    if (result === 'success' || !this.triggerOf(podUid, container, 'readiness')) return true;
+    const worker = this.workerOf(podUid, container, 'readiness');
+    if (result === 'success' || !worker) return true;
+    // Only readiness probes run early. An extra run of another type would bring a restart closer.
+    worker.trigger();
     return result === undefined && this.inherited(podUid, containerId, 'readiness');
   }
 
@@ -135,13 +138,8 @@ export class ProbeManager extends KubeletComponent implements ProbeResults, Fail
     this.onChange?.({ type: worker.type, podUid: worker.podUid, container: worker.spec.name, containerId, result });
   }
 
-  /** Finds a probe's worker and triggers it now, because its result is needed. */
-  private triggerOf(podUid: string, container: string, type: ProbeType): ProbeWorker | undefined {
-    const worker = this.workers
-      .get(podUid)
-      ?.find((candidate) => candidate.type === type && candidate.spec.name === container);
-    worker?.trigger();
-    return worker;
+  private workerOf(podUid: string, container: string, type: ProbeType): ProbeWorker | undefined {
+    return this.workers.get(podUid)?.find((worker) => worker.type === type && worker.spec.name === container);
   }
 }
 

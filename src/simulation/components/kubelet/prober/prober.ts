@@ -1,27 +1,32 @@
 import type { Container as ContainerSpec, PodStatus, Probe } from 'kubernetes-types/core/v1.d.ts';
+import { expandReferences } from '../../../apimachinery/expansion.ts';
 import { type ExecResult, isCriError } from '../../../contracts/cri.ts';
 import type { PacketAnswer, PacketRequest } from '../../../contracts/programs.ts';
 import { isNetworkFailure, type Process } from '../../../engine/index.ts';
 import { kernelOf, type LinuxProcess } from '../../../linux/index.ts';
 import { type KubeletContext, podAbout, type PodObject, KubeletComponent } from '../context.ts';
+import { rpcText } from '../runtime/cri-client.ts';
 import { containerField } from '../runtime/fields.ts';
 import type { ProbeType } from '../../../../protocol/insides/kubelet.ts';
 import { processOf } from './process.ts';
 
 /** The result of one probe attempt. */
 interface ProbeTry {
-  readonly ok: boolean;
+  /** Undefined if the probe couldn't be run. */
+  readonly ok: boolean | undefined;
   readonly output: string;
   /** The notes of an HTTP response. */
   readonly notes?: readonly string[] | undefined;
 }
 
 const OK: ProbeTry = Object.freeze({ ok: true, output: '' });
-/** The User-Agent of probes. */
 const READINESS_ANNOTATION = 'hollow.h1/readiness';
 const title: Record<ProbeType, string> = { liveness: 'Liveness', readiness: 'Readiness', startup: 'Startup' };
 
-/** Runs probes against containers. Source: kubernetes v1.32 pkg/kubelet/prober/prober.go and pkg/probe. */
+/**
+ * Runs probes against containers. Source: kubernetes v1.32 pkg/kubelet/prober/prober.go and pkg/probe.
+ * Differs: an HTTP probe passes on any redirect. A real kubelet follows a redirect to the same host.
+ */
 export class Prober extends KubeletComponent {
   private readonly runtimeName: () => string;
 
@@ -30,7 +35,7 @@ export class Prober extends KubeletComponent {
     this.runtimeName = runtimeName;
   }
 
-  /** Runs a probe once and records an event if it fails. */
+  /** Runs a probe once and records an event if it doesn't pass. Undefined counts as neither result. */
   *probe(
     type: ProbeType,
     pod: PodObject,
@@ -39,17 +44,19 @@ export class Prober extends KubeletComponent {
     containerId: string,
     probe: Probe,
     override: LinuxProcess | undefined,
-  ): Process<boolean> {
+  ): Process<boolean | undefined> {
     const result = yield* override
       ? probeOverride(override, probe)
       : this.run(type, pod, status, spec, containerId, probe);
+    const state = this.context.release.has('ProbeErrorState') ? ' and resulted in unknown state' : '';
+    const outcome = result.ok === undefined ? `errored${state}` : 'failed';
     if (!result.ok)
       this.context.containerEvent(
         pod,
         containerField(pod, spec.name),
         'Warning',
         'Unhealthy',
-        `${title[type]} probe failed: ${this.withNotes(result, containerId)}`,
+        `${title[type]} probe ${outcome}: ${this.withNotes(result, containerId)}`,
       );
     return result.ok;
   }
@@ -70,36 +77,41 @@ export class Prober extends KubeletComponent {
     containerId: string,
     probe: Probe,
   ): Process<ProbeTry> {
-    if (probe.exec) return yield* this.exec(pod, containerId, probe);
+    if (probe.exec) return yield* this.exec(pod, spec, containerId, probe);
     if (this.runtimeName() === 'fakeRuntime') return hollow(type, pod);
     const host = probe.httpGet?.host || probe.tcpSocket?.host || status.podIP || '';
-    if (probe.httpGet) return yield* this.http(pod, host, portOf(spec, probe.httpGet.port), probe);
-    if (probe.tcpSocket) return yield* this.tcp(pod, host, portOf(spec, probe.tcpSocket.port), probe);
     if (probe.grpc) return yield* this.grpc(pod, host, probe.grpc.port, probe);
-    return OK;
+    const given = (probe.httpGet ?? probe.tcpSocket)?.port;
+    if (given === undefined) return OK;
+    const port = typeof given === 'number' ? given : spec.ports?.find(({ name }) => name === given)?.containerPort;
+    if (port !== undefined) return yield* this[probe.httpGet ? 'http' : 'tcp'](pod, host, port, probe);
+    return this.context.release.has('PortNameNotFound')
+      ? { ok: undefined, output: `port "${given}" not found` }
+      : { ok: undefined, output: `strconv.Atoi: parsing "${given}": invalid syntax` };
   }
 
-  private *exec(pod: PodObject, containerId: string, probe: Probe): Process<ProbeTry> {
-    const command = probe.exec!.command ?? [];
+  private *exec(pod: PodObject, { env }: ContainerSpec, containerId: string, probe: Probe): Process<ProbeTry> {
+    // Only literal values are known here, so a variable with `valueFrom` expands to nothing.
+    const values = new Map(env?.map(({ name, value = '' }) => [name, value]));
+    const command = (probe.exec!.command ?? []).map((word) => expandReferences(word, (name) => values.get(name)));
     const timeoutSeconds = probe.timeoutSeconds ?? 1;
     const reply = yield* this.context.cri.call<ExecResult>(
       { method: 'ExecSync', containerId, command, timeoutSeconds },
       podAbout(pod),
     );
-    if (isCriError(reply))
-      return {
-        ok: false,
-        output:
-          reply.code === 'DeadlineExceeded'
-            ? `command timed out: "${command.join(' ')}" timed out after ${timeoutSeconds}s`
-            : reply.error,
-      };
+    if (isCriError(reply)) {
+      if (reply.code === 'DeadlineExceeded')
+        return { ok: false, output: `command timed out: "${command.join(' ')}" timed out after ${timeoutSeconds}s` };
+      // Docker reports a missing command as an exit code.
+      if (!reply.code && this.runtimeName() === 'docker') return { ok: false, output: reply.error };
+      return { ok: undefined, output: rpcText(reply) };
+    }
     if (reply.exitCode === 0) return OK;
     return { ok: false, output: this.runtimeName() === 'fakeRuntime' ? 'emulated failure: exit code' : reply.output };
   }
 
   private *http(pod: PodObject, host: string, port: number, probe: Probe): Process<ProbeTry> {
-    const path = probe.httpGet!.path ?? '/';
+    const path = (probe.httpGet!.path ?? '').replace(/^\/?/, '/');
     const url = `${(probe.httpGet!.scheme ?? 'HTTP').toLowerCase()}://${host}:${port}${path}`;
     const secure = probe.httpGet!.scheme === 'HTTPS' ? { secure: true } : {};
     const agent = `kube-probe/${this.context.self.release.version}`;
@@ -178,10 +190,4 @@ function hollow(type: ProbeType, pod: PodObject): ProbeTry {
   return type === 'readiness' && pod.metadata.annotations?.[READINESS_ANNOTATION] === 'fail'
     ? { ok: false, output: 'emulated failure' }
     : OK;
-}
-
-function portOf(spec: ContainerSpec, port: number | string): number {
-  if (typeof port === 'number') return port;
-  const named = [...(spec.ports ?? [])].find((candidate) => candidate.name === port);
-  return named?.containerPort ?? Number(port);
 }

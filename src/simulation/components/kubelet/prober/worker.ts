@@ -1,5 +1,5 @@
 import type { Container as ContainerSpec, ContainerStatus, PodStatus, Probe } from 'kubernetes-types/core/v1.d.ts';
-import { parseTime } from '../../../apimachinery/time.ts';
+import { parseTime, timeToUs } from '../../../apimachinery/time.ts';
 import { Future, type Process, type Task } from '../../../engine/index.ts';
 import { mayRestart } from '../../../kinds/core/pod/restart-rules.ts';
 import type { LinuxProcess } from '../../../linux/index.ts';
@@ -33,12 +33,15 @@ export interface WorkerHost {
  * pkg/kubelet/prober/worker.go.
  * A process with `passesProbesAfterUs` isn't probed before that time. Once it passes a probe, the probe isn't repeated
  * until it hangs or exits.
+ * Differs: a kubelet that has just started delays the first probe at random only for pods that are older than itself.
  */
 export class ProbeWorker {
   private containerId = '';
   /** The container's process, if it runs an image override. */
   private override: LinuxProcess | undefined;
   private onHold = false;
+  private hasProbed = false;
+  /** The last result and its count in a row carry over to the next instance of the container. */
   private last: ProbeResult | undefined;
   private run = 0;
   private task: Task | undefined;
@@ -95,16 +98,17 @@ export class ProbeWorker {
     const { context } = this.host;
     const periodUs = (this.probe.periodSeconds ?? 10) * 1_000_000;
     // Add jitter after a kubelet restart, or all probes would run at the same time.
-    if (context.nowUs - context.startedUs < periodUs) yield context.random.int(periodUs);
-    while (yield* this.doProbe()) {
+    const isNew = (timeToUs(this.host.pod(this.podUid)?.metadata.creationTimestamp) ?? 0) > context.startedUs;
+    if (!isNew && context.nowUs - context.startedUs < periodUs) yield context.random.int(periodUs);
+    const { engine } = context.self;
+    // Periods count from the start of a run, so a slow probe doesn't delay the next one.
+    for (let startUs = engine.nowUs; yield* this.doProbe(); startUs = engine.nowUs) {
       const bell = (this.bell = new Future<true>());
-      const { engine } = context.self;
       const ring = (): void => bell.resolve(true);
-      const sinceUs = engine.nowUs;
-      const timer = this.isSettled() ? undefined : engine.after(periodUs, ring);
+      const timer = this.isSettled() ? undefined : engine.after(Math.max(0, startUs + periodUs - engine.nowUs), ring);
       if (!timer)
         (this.override!.watchers ??= []).push(() =>
-          engine.after(periodUs - ((engine.nowUs - sinceUs) % periodUs), ring),
+          engine.after(periodUs - ((engine.nowUs - startUs) % periodUs), ring),
         );
       yield bell;
       if (timer) timer.target = null;
@@ -115,7 +119,7 @@ export class ProbeWorker {
   private isSettled(): boolean {
     const { override } = this;
     if (!override?.running || override.hangs) return false;
-    return this.last === 'success' && this.results.get(this.containerId) === 'success';
+    return this.hasProbed && this.last === 'success' && this.results.get(this.containerId) === 'success';
   }
 
   private findOverride(): LinuxProcess | undefined {
@@ -140,15 +144,12 @@ export class ProbeWorker {
       this.set('failure');
       return container.state?.terminated === undefined || mayRestart(pod.spec!, ownPolicyHolder(pod, container.name));
     }
-    if (pod.metadata.deletionTimestamp && this.type !== 'readiness') {
-      this.set('success');
-      return false;
-    }
     const override = (this.override ??= this.findOverride());
     if (override && context.nowUs < override.startedAtUs + override.options.passesProbesAfterUs!) return true;
     if (!this.isDue(container)) return true;
     const id = this.containerId;
-    if (this.last === undefined) yield context.random.between(FIRST_US.least, FIRST_US.most);
+    if (!this.hasProbed) yield context.random.between(FIRST_US.least, FIRST_US.most);
+    this.hasProbed = true;
     const askedUs = context.nowUs;
     const ok = yield* host.prober.probe(
       this.type,
@@ -159,7 +160,7 @@ export class ProbeWorker {
       this.probe,
       override,
     );
-    this.count(pod, ok ? 'success' : 'failure', context.nowUs - askedUs);
+    if (ok !== undefined) this.count(pod, ok ? 'success' : 'failure', context.nowUs - askedUs);
     return true;
   }
 
@@ -178,8 +179,7 @@ export class ProbeWorker {
     this.set(this.host.inherited(this.podUid, containerId, this.type) ? 'success' : initial[this.type], true);
     this.override = undefined;
     this.onHold = false;
-    this.last = undefined;
-    this.run = 0;
+    this.hasProbed = false;
   }
 
   private isDue(container: ContainerStatus): boolean {

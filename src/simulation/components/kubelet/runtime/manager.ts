@@ -235,7 +235,7 @@ export class RuntimeManager extends KubeletComponent {
       ({ name, state }) => name === spec.name && state === 'CONTAINER_EXITED',
     );
     if (!last) return undefined;
-    const key = `${pod.metadata.uid}/${spec.name}`;
+    const key = `${pod.metadata.uid}/${spec.name}/${spec.image}`;
     const { nowUs } = this.context;
     if (!this.backoff.isInBackOffSince(key, last.finishedAtUs, nowUs)) {
       this.backoff.next(key, last.finishedAtUs, nowUs);
@@ -261,7 +261,7 @@ export class RuntimeManager extends KubeletComponent {
   forgetBackoff(pod: PodObject, matches: (role: ContainerRole) => boolean): boolean {
     const [{ uid }, { spec }] = [pod.metadata, pod];
     const specs = [...spec!.containers, ...(spec!.initContainers ?? [])].filter((one) => matches(roleOf(pod, one)));
-    for (const { name } of specs) this.backoff.forget(`${uid}/${name}`);
+    for (const { name, image } of specs) this.backoff.forget(`${uid}/${name}/${image}`);
     this.images.forgetPod(uid!, [...specs, ...volumeImages(spec!)]);
     return specs.length > 0;
   }
