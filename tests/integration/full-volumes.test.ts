@@ -25,7 +25,7 @@ function start(name: string, image: string, { args = '', mount = {}, volume = un
     wait(120);
   };
   const sh = (line: string): string =>
-    run(`kubectl exec ${name} -- sh -c '${line.replaceAll("'", "'\\''")}; echo exit=$?'`);
+    run(`kubectl exec ${name} -- sh -c '${line.replaceAll("'", "'\\''")}; echo exit=$?' 2>&1`);
   const enlarge = (): void => {
     run(`kubectl patch pvc ${name} -p '${JSON.stringify({ spec: size('2Gi') })}'`);
     wait(400);

@@ -98,8 +98,23 @@ describe('exec', () => {
     socket.on('message', (data: Buffer, isBinary) => frames.push(isBinary ? 'bytes' : data.toString()));
     await new Promise((resolve) => socket.once('open', resolve));
     socket.send(`0${Buffer.from('echo over and over\n').toString('base64')}`);
-    await expect.poll(() => frames).toEqual([`1${Buffer.from('over and over\n').toString('base64')}`]);
+    await expect.poll(() => frames).toEqual(['1', `1${Buffer.from('over and over\n').toString('base64')}`]);
     socket.terminate();
+  });
+
+  test.each([
+    ['stdout=true&stderr=true', ['1', '1o\n', '2e\n']],
+    ['stdout=true&stderr=false', ['1', '1o\n']],
+    ['stderr=True', ['2', '2e\n']],
+    ['stdin=true', ['3']],
+    ['stdout=true&tty=true', ['1', '1o\r\n', '1e\r\n']],
+  ])('with %s, sends an empty message and then those streams', async (query, expected) => {
+    const path = exec('web', ['sh', '-c', 'echo o; echo e >&2']).replace('stdout=true&stderr=true', query);
+    const client = new Client(path);
+    const frames: string[] = [];
+    client.socket.on('message', (data: Buffer) => frames.push(`${data[0]}${data.subarray(1).toString()}`));
+    await client.closed;
+    expect(frames.slice(0, -1)).toEqual(expected);
   });
 
   test('before v4 tells of a failure in words, and of success nothing', async () => {

@@ -56,7 +56,7 @@ test('a program whose own code is wrong ends alone, as by a segmentation fault, 
     '139',
   );
   expect(type('kubectl logs fallen')).toBe('Segmentation fault\n');
-  expect(type('kubectl exec wrong -- sh -c "fall; echo \\$?; fall | cat; (fall) & wait; echo on"')).toBe(
+  expect(type('kubectl exec wrong -- sh -c "fall; echo \\$?; fall | cat; (fall) & wait; echo on" 2>&1')).toBe(
     'Segmentation fault\n139\nSegmentation fault\nSegmentation fault\non\n',
   );
   expect(cluster.engine.trace.about(new Set(['pods/default/fallen']))).toContainEqual(

@@ -229,7 +229,10 @@ export interface ContainerStats {
 /** The response to `ExecSync`. */
 export interface ExecResult {
   readonly exitCode: number;
+  /** `stdout` and then `stderr`, without the last newline. */
   readonly output: string;
+  readonly stdout: string;
+  readonly stderr: string;
 }
 
 export type CriCall =

@@ -85,6 +85,8 @@ export interface LogLine {
   readonly text: string;
   /** True if no newline followed, because the line was too long or the process exited. */
   readonly isPartial?: boolean;
+  /** True if it was written to standard error. */
+  readonly isError?: boolean;
 }
 
 /** Returns log lines as the process wrote them. */

@@ -116,6 +116,8 @@ export const removedInRevision = {
   installsCalicoAsFlannel: 9,
   /** For a request from a pod, the API server ignores options such as `dryRun`, and takes any patch for a merge patch. */
   dropsRequestOptions: 9,
+  /** Containers, nginx and redis-cli write errors to stdout, and `ssh -t` doesn't, so captured output stays the same. */
+  misroutesStderr: 9,
 } as const;
 
 /** A session's revision, and the earlier behaviors that it has. An empty object stands for the current rules. */

@@ -130,6 +130,8 @@ export interface ProgramIo extends ProgramAccount {
   readonly stdin?: ProgramInput;
   /** Writes text without a newline, such as a prompt. */
   readonly write?: (text: string) => void;
+  /** Writes to standard error. If absent, that goes where standard output does. */
+  readonly writeError?: (text: string) => void;
   /** An integer in [0, bound). */
   readonly random: (bound: number) => number;
   /** Sends a request to an IP address, through the machine's routes and packet filter. */

@@ -31,18 +31,16 @@ export function* execInContainer(command: readonly string[], io: ProgramIo, find
 
 /** A placeholder has none of its image's files, so "No such file" may be false. */
 function withMissingFileNote(io: ProgramIo): ProgramIo {
-  const { write } = io;
-  if (!write) return io;
-  return {
-    ...io,
-    write: (text) => {
-      write(text);
-      if (!/No such file or directory|can't cd to|: (command )?not found/.test(text)) return;
-      const path = text.match(/(?<=[\s'])\/[^\s':]*/g)?.at(-1) ?? '/';
-      if (!path.startsWith('/tmp/') && !io.files.isVolume(path))
-        io.note(notSimulatedNote(io.spec.image, "this container has none of the real image's own files"));
-    },
+  const { write, writeError } = io;
+  if (!write || !writeError) return io;
+  const noting = (output: typeof write) => (text: string) => {
+    output(text);
+    if (!/No such file or directory|can't cd to|: (command )?not found/.test(text)) return;
+    const path = text.match(/(?<=[\s'])\/[^\s':]*/g)?.at(-1) ?? '/';
+    if (!path.startsWith('/tmp/') && !io.files.isVolume(path))
+      io.note(notSimulatedNote(io.spec.image, "this container has none of the real image's own files"));
   };
+  return { ...io, write: noting(write), writeError: noting(writeError) };
 }
 
 /** The tools need the images because a package manager can install another image's programs. */

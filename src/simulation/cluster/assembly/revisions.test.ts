@@ -273,6 +273,7 @@ const examples: Readonly<Record<string, Example>> = {
     works: 'not supported by Kubeglass',
   },
   misreadsLoginFlags: succeeds('true | docker login -u you -p -'),
+  misroutesStderr: { line: 'echo "[$(kubectl exec user -- sh -c \'echo e >&2\')]"', works: '[e]' },
   encodesBytesAsText: { line: "printf '\\303A' | base64", works: 'w4NB' },
   installsCalicoAsFlannel: {
     on: 'latest',

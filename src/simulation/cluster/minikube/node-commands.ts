@@ -24,7 +24,7 @@ export const ip = withNode(function* ({ call }, { machine }) {
 });
 
 export const ssh = withNode(function* ({ call, args }, { machine }) {
-  const exitCode = yield* call.call(['ssh', machine.name, ...args]);
+  const exitCode = yield* call.call(['ssh', '-tt', machine.name, ...args]);
   return exitCode === 0 ? 0 : (call.err(`ssh: Process exited with status ${exitCode}\n`), 1);
 });
 

@@ -33,7 +33,8 @@ function* logs({ call, client, args: [prefix = ''], options }: CrictlCommand): P
   const { log } = record;
   let printed = tail < 0 ? 0 : log.written - tail;
   for (;;) {
-    call.out(outputOf(log.lines.slice(Math.max(0, log.lines.length - (log.written - printed)))));
+    for (const line of log.lines.slice(Math.max(0, log.lines.length - (log.written - printed))))
+      call[line.isError ? 'err' : 'out'](outputOf([line]));
     printed = log.written;
     if (!options.has('follow') || !record.process?.running) return;
     yield FOLLOW_US;
@@ -88,15 +89,17 @@ const inspectp = each(function* ({ client }, prefix) {
   return json({ status: { id, metadata, state, createdAt: formatMicroTime(createdAtUs), network: { ip } } });
 });
 
-function* exec({ call, client, args: [prefix = '', ...command] }: CrictlCommand): Process<void> {
+function* exec({ call, client, args: [prefix = '', ...command], options }: CrictlCommand): Process<void> {
   const { id } = yield* client.container(prefix);
   if (command.length === 0 || /^(\/bin\/)?(ba)?sh$/.test(command.join(' ')))
     throw new CrictlError(
       "Kubeglass doesn't simulate a shell in crictl exec. Give a command, or use kubectl exec -it.",
     );
   const request = { method: 'ExecSync', containerId: id, command, timeoutSeconds: EXEC_TIMEOUT_SECONDS } as const;
-  const { exitCode, output } = yield* client.ask<ExecResult>({ ...request, isTyped: refuses(call.world.leniency, 9) });
-  call.out(output.replace(/([^\n])$/, '$1\n'));
+  const isTyped = refuses(call.world.leniency, 9);
+  const { exitCode, stdout, stderr } = yield* client.ask<ExecResult>({ ...request, isTyped });
+  call.out(stdout);
+  call[options.has('tty') ? 'out' : 'err'](stderr);
   if (exitCode !== 0)
     throw new CrictlError(`execing command in container: command terminated with exit code ${exitCode}`);
 }

@@ -158,7 +158,8 @@ export class Containers {
     const record = this.runtime.store.containers.get(id);
     if (!record?.process?.running) return { error: `container "${id}" is not running`, code: 'NotFound' };
     const lines: string[] = [];
-    const io = this.ioOf(record, (line) => lines.push(line));
+    let stderr = '';
+    const io = { ...this.ioOf(record, (line) => lines.push(line)), writeError: (text: string) => (stderr += text) };
     const ended = new Future<number | undefined>();
     const main = isTyped ? record.program.exec(command, io) : runProbe(record, command, io);
     const task = this.runtime.kernel.actor.spawn(main as Process<number>);
@@ -174,13 +175,14 @@ export class Containers {
     record.onExit = record.onExit?.filter((callback) => callback !== killed);
     if (deadline) deadline.callback = null;
     task.cancel();
-    const output = lines.join('\n');
+    const stdout = lines.map((line) => `${line}\n`).join('');
+    const output = (stdout + stderr).replace(/\n$/, '');
     if (exitCode === undefined)
       return {
         error: `failed to exec in container: timeout ${timeoutSeconds}s exceeded: context deadline exceeded`,
         code: 'DeadlineExceeded',
       };
-    return missingCommand(this.runtime, exitCode, command) ?? { exitCode, output };
+    return missingCommand(this.runtime, exitCode, command) ?? { exitCode, output, stdout, stderr };
   }
 
   /** Crashes, hangs or resumes the named container of a pod, or all of its containers if `name` is undefined. */
@@ -265,7 +267,9 @@ export class Containers {
     const io = this.ioOf(record, (line) => writeLine(runtime, record, line), process);
     const { stdin, tty } = record.status;
     if (stdin !== undefined) record.stdin = new Stdin(tty === true, (text) => record.console?.echo(text));
-    return Object.assign(io, { stdin: record.stdin, write: (text: string) => writeText(runtime, record, text) });
+    const write = (text: string): void => writeText(runtime, record, text);
+    const writeError = (text: string): void => writeText(runtime, record, text, !tty);
+    return Object.assign(io, { stdin: record.stdin, write, writeError });
   }
 
   filesOf(record: ContainerRecord): GuardedFiles {

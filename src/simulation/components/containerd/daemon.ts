@@ -65,7 +65,8 @@ function* runMachineProcess(
       : SILENT,
   );
   const log = processLog(actor);
-  log.container = io.print;
+  // Kubernetes' components log to standard error.
+  log.container = io.spec.leniency?.misroutesStderr ? io.print : (line) => io.writeError!(`${line}\n`);
   actor.start();
   try {
     return yield* ended.wait();

@@ -23,7 +23,7 @@ export class ContainerLog implements LogFile {
     this.disk = disk;
   }
 
-  append(atUs: number, text: string, isPartial = false): void {
+  append(atUs: number, text: string, isPartial = false, isError = false): void {
     this.written++;
     const more = text.length + PREFIX_BYTES;
     if (this.bytes + more <= MAX_BYTES) {
@@ -31,7 +31,7 @@ export class ContainerLog implements LogFile {
       this.disk.take(more);
     }
     const kept = (this.kept ??= []);
-    kept.push(isPartial ? { atUs, text, isPartial } : { atUs, text });
+    kept.push({ atUs, text, ...(isPartial && { isPartial }), ...(isError && { isError }) });
     if (kept.length > MAX_LINES * 2) kept.splice(0, MAX_LINES);
   }
 

@@ -4,9 +4,9 @@ import type { ContainerRecord } from './store.ts';
 /** containerd's `max_container_log_line_size`. */
 const MAX_LINE_LENGTH = 16_384;
 
-function append({ store, nowUs }: Runtime, record: ContainerRecord, text: string, isPartial = false): void {
-  if (record.log.written === 0) store.logs.set(record.status.id, record.log);
-  record.log.append(nowUs, text, isPartial);
+function append(runtime: Runtime, record: ContainerRecord, text: string, isPartial = false, isError = false): void {
+  if (record.log.written === 0) runtime.store.logs.set(record.status.id, record.log);
+  record.log.append(runtime.nowUs, text, isPartial, isError);
 }
 
 /** Writes a line of the main process's output to the log and to attached clients. */
@@ -23,19 +23,19 @@ export function writeNote(runtime: Runtime, record: ContainerRecord, line: strin
 }
 
 /** Writes output that may end mid-line. Attached clients see it at once, but the log waits for the line's end. */
-export function writeText(runtime: Runtime, record: ContainerRecord, text: string): void {
+export function writeText(runtime: Runtime, record: ContainerRecord, text: string, isError = false): void {
   if (text === '') return;
-  record.console?.write(text);
+  record.console?.[isError ? 'writeError' : 'write'](text);
   let open = record.openLine;
   let start = 0;
   for (let end = text.indexOf('\n'); end >= 0; end = text.indexOf('\n', start)) {
-    append(runtime, record, open + text.slice(start, end));
+    append(runtime, record, open + text.slice(start, end), false, isError);
     open = '';
     start = end + 1;
   }
   open += text.slice(start);
   for (; open.length > MAX_LINE_LENGTH; open = open.slice(MAX_LINE_LENGTH))
-    append(runtime, record, open.slice(0, MAX_LINE_LENGTH), true);
+    append(runtime, record, open.slice(0, MAX_LINE_LENGTH), true, isError);
   record.openLine = open;
 }
 

@@ -35,9 +35,9 @@ export class Sessions {
     const input = stdin ? new Stdin(tty, (text) => console.echo(text)) : undefined;
     console.join(stream);
     const write = (text: string): void => console.write(text);
-    const note = (line: string): void =>
-      void (showsNote(this.runtime, console, line) && console.writeError(`${line}\n`));
-    const io = { ...this.containers.ioOf(record, (line) => write(`${line}\n`)), write, note, stdin: input };
+    const writeError = (text: string): void => console.writeError(text);
+    const note = (line: string): void => void (showsNote(this.runtime, console, line) && writeError(`${line}\n`));
+    const io = { ...this.containers.ioOf(record, (line) => write(`${line}\n`)), write, writeError, note, stdin: input };
     // Start after the response is sent, so that the client has the stream before any output arrives.
     const begin = function* (this: Sessions): Process<void> {
       this.follow(

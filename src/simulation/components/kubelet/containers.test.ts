@@ -321,7 +321,7 @@ describe('a container', () => {
         container: 'c',
         command: ['sh', '-c', 'hostname; exit 3'],
       }),
-    ).toEqual({ exitCode: 3, output: 'web' });
+    ).toEqual({ exitCode: 3, output: 'web', stdout: 'web\n', stderr: '' });
     expect(logs(made, 'nobody')).toMatchObject({ code: 404 });
   });
 

@@ -67,26 +67,27 @@ const WORKERS = 2;
 /** The running servers, keyed by their container's file system, for `nginx -s reload`. */
 const masters = new WeakMap<object, (loaded: Loaded) => void>();
 
-function* run({ io, out, words }: ProgramCall, build: Build): ProgramMain {
+function* run({ io, out, words, err: stderr }: ProgramCall, build: Build): ProgramMain {
+  const err = io.spec.leniency?.misroutesStderr ? out : stderr;
   const { version, port, notices } = build;
   const { options } = optionsOf(words, 'cgsp');
   if (words[0].startsWith('/etc/init.d/'))
     io.note(notSimulatedNote(words[0], 'it always starts nginx. To reload, run nginx -s reload'));
-  if (options.has('v') || options.has('V')) return (out(`nginx version: nginx/${version}\n`), 0);
+  if (options.has('v') || options.has('V')) return (err(`nginx version: nginx/${version}\n`), 0);
   const path = options.get('c') ?? CONFIGURATION;
   const loaded = yield* load(io, port, path);
   const emerg = (...texts: string[]): number => {
     print(
-      out,
+      err,
       texts.flatMap((text) => [log(io, 'emerg', text), `nginx: [emerg] ${text}`]),
     );
     return 1;
   };
   const failure = typeof loaded === 'string' ? undefined : unassignable(io, bindingsOf(loaded.site));
-  if (options.has('t')) return tested(failure ? bindError(failure) : loaded, path, out);
-  if (options.has('T')) return shown(io, loaded, path, out);
+  if (options.has('t')) return tested(failure ? bindError(failure) : loaded, path, err);
+  if (options.has('T')) return shown({ io, out, err }, loaded, path);
   if (typeof loaded === 'string') return emerg(loaded);
-  if (options.has('s')) return signalled(io, loaded, options.get('s')!, out);
+  if (options.has('s')) return signalled(io, loaded, options.get('s')!, err);
   const problem = port === 80 ? startProblem(io, path) : directoryProblem(io.files.makeDirectory(CACHE));
   if (problem !== undefined) return emerg(problem);
   const call = ['setgid', 'setuid'].find((name) => rootLacks(io, name.toUpperCase()));
@@ -226,28 +227,28 @@ function* later(
 }
 
 /** `nginx -t`. */
-function tested(loaded: Loaded | string, path: string, out: (text: string) => void): number {
+function tested(loaded: Loaded | string, path: string, err: (text: string) => void): number {
   if (typeof loaded === 'string') {
-    out(`nginx: [emerg] ${loaded}\nnginx: configuration file ${path} test failed\n`);
+    err(`nginx: [emerg] ${loaded}\nnginx: configuration file ${path} test failed\n`);
     return 1;
   }
-  out(`nginx: the configuration file ${path} syntax is ok\nnginx: configuration file ${path} test is successful\n`);
+  err(`nginx: the configuration file ${path} syntax is ok\nnginx: configuration file ${path} test is successful\n`);
   return 0;
 }
 
 /** `nginx -T` tests the configuration like `-t` and also prints its files. */
-function shown({ files }: ProgramIo, loaded: Loaded | string, path: string, out: (text: string) => void): number {
-  const code = tested(loaded, path, out);
-  const others = (files.list('/etc/nginx/conf.d') ?? []).map((name) => `/etc/nginx/conf.d/${name}`);
-  for (const file of [path, ...others]) out(`# configuration file ${file}:\n${files.read(file) ?? ''}\n`);
+function shown({ io, out, err }: Pick<ProgramCall, 'io' | 'out' | 'err'>, loaded: Loaded | string, path: string) {
+  const code = tested(loaded, path, err);
+  const others = (io.files.list('/etc/nginx/conf.d') ?? []).map((name) => `/etc/nginx/conf.d/${name}`);
+  for (const file of [path, ...others]) out(`# configuration file ${file}:\n${io.files.read(file) ?? ''}\n`);
   return code;
 }
 
 /** `nginx -s SIGNAL`. Only `reload` has an effect; other signals just return an exit code. */
-function signalled(io: ProgramIo, loaded: Loaded, signal: string, out: (text: string) => void): number {
+function signalled(io: ProgramIo, loaded: Loaded, signal: string, err: (text: string) => void): number {
   const master = masters.get(io.files);
   if (!master) {
-    out('nginx: [error] open() "/run/nginx.pid" failed (2: No such file or directory)\n');
+    err('nginx: [error] open() "/run/nginx.pid" failed (2: No such file or directory)\n');
     return 1;
   }
   if (signal === 'reload') master(loaded);

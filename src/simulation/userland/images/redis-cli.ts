@@ -10,7 +10,8 @@ import { notSimulatedNote } from '../../contracts/support.ts';
  * Runs `redis-cli -h cache get visits`, or reads commands line by line if none is given. Source: redis 7
  * src/redis-cli.c (output only).
  */
-export function* redisCli({ words, input, io, out, variables }: ProgramCall): ProgramMain {
+export function* redisCli({ words, input, io, out, err: stderr, variables }: ProgramCall): ProgramMain {
+  const err = io.spec.leniency?.misroutesStderr ? out : stderr;
   const { options, rest } = optionsOf(words, 'hpanuir', ['user', 'pass'], true);
   const host = options.get('h') ?? '127.0.0.1';
   const port = Number(options.get('p') ?? '6379');
@@ -19,10 +20,10 @@ export function* redisCli({ words, input, io, out, variables }: ProgramCall): Pr
   const place = `${host}:${port}`;
   const run = function* (command: string): ProgramMain {
     const heard = yield* say(io, host, port, password === undefined ? command : `auth:${password} ${command}`);
-    if (heard === 'unresolved') return (out(`Could not connect to Redis at ${place}: Name or service not known\n`), 1);
+    if (heard === 'unresolved') return (err(`Could not connect to Redis at ${place}: Name or service not known\n`), 1);
     if ('failed' in heard) {
       const why = { refused: 'Connection refused', 'no-route': 'No route to host', timeout: 'Connection timed out' };
-      return (out(`Could not connect to Redis at ${place}: ${why[heard.failed]}\n`), 1);
+      return (err(`Could not connect to Redis at ${place}: ${why[heard.failed]}\n`), 1);
     }
     out(shown(heard.answer.text ?? '', isTerminal));
     const note = noteOn(command, heard.answer.text ?? '');

@@ -27,6 +27,7 @@ const WITHOUT_HANDLER = /^(sleep|tail|cat|yes)$/;
 export function* runInContainer(io: ProgramIo, words: readonly string[], find = toolOf): ProgramMain {
   const lines = lineOutput(io.print);
   const out: Output = io.write ?? lines;
+  const err = io.spec.leniency?.misroutesStderr ? out : (io.writeError ?? out);
   const first = io.firstPrint === undefined ? out : lineOutput(io.firstPrint);
   let shutdown: Parameters<ProgramIo['onTerminate']>[0];
   const onTerminate: ProgramIo['onTerminate'] = (what) => io.onTerminate((shutdown = what));
@@ -37,7 +38,7 @@ export function* runInContainer(io: ProgramIo, words: readonly string[], find = 
   shell.folder = normal(io.spec.workingDir ?? '/', '/');
   for (const [name, value] of environmentOf(io)) shell.variables.declare(name, { exported: true }, value);
   const input = io.stdin ? inputOf(io.stdin, io.isFirst) : new TextInput('');
-  const streams: Streams = { input, out, err: out, toTerminal: io.stdin?.tty === true };
+  const streams: Streams = { input, out, err, toTerminal: io.stdin?.tty === true };
   if (io.stdin) {
     const { interact } = yield* shellModule.load();
     world.interact = (inner, own) => (world.markTyped(), interact(inner, own, io.stdin!, io.user));
@@ -48,9 +49,9 @@ export function* runInContainer(io: ProgramIo, words: readonly string[], find = 
   const isFile = file !== undefined || (name.includes('/') && io.files.read(shell.path(name)) !== undefined);
   if (!tool && !isFile) return NOT_THERE;
   const problem = file === undefined ? undefined : execProblem(world, file);
-  if (problem !== undefined) return (out(`exec ${name.includes('/') ? name : file}: ${problem}\n`), EXEC_FAILED);
+  if (problem !== undefined) return (err(`exec ${name.includes('/') ? name : file}: ${problem}\n`), EXEC_FAILED);
   const called = file === undefined || name.includes('/') ? words : [file, ...words.slice(1)];
-  const program = shell.guarded(tool ? runTool(tool, words, streams, shell) : runProgram(shell, called, streams), out);
+  const program = shell.guarded(tool ? runTool(tool, words, streams, shell) : runProgram(shell, called, streams), err);
   const onInterrupt = (): number | undefined => {
     if (io.isFirst) explainFirstProcess(io.stdin!, baseName(name));
     // A server shuts down as it does for SIGTERM.

@@ -52,7 +52,15 @@ function* ssh(options: SshOptions, terminal: Terminal, call: ToolCall): Process<
   if (outcome !== 'open') return (err(`ssh: connect to host ${name} port ${PORT}: ${problems[outcome]}\n`), FAILED);
   const shell = terminal.shellOn(machine, options.tools(machine, terminal), options.files(machine));
   (shell.world as TerminalWorld).system = options.system(machine);
-  if (command.length > 0) return yield* call.callIn(shell, ['bash', '-c', command.join(' ')]);
+  // A remote terminal has only one output. `-t` asks for one if the input is a terminal, and `-tt` in any case.
+  const asks =
+    call.words
+      .slice(1, -command.length - 1)
+      .join(' ')
+      .match(/(?<=(^| )-[qAt]*)t/g)?.length ?? 0;
+  const hasTty = asks > (call.input.isTerminal ? 0 : 1) && !call.world.leniency?.misroutesStderr;
+  const streams = { err: hasTty ? call.out : err };
+  if (command.length > 0) return yield* call.callIn(shell, ['bash', '-c', command.join(' ')], streams);
   terminal.enter(shell);
   return 0;
 }

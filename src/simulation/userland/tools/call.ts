@@ -53,9 +53,9 @@ export class ToolCall {
     return this.runs(this.shell, words, { ...this.streams, ...streams });
   }
 
-  /** Runs another program in another shell, with the same streams. */
-  callIn(shell: Shell, words: readonly string[]): Process<number> {
-    return this.runs(shell, words, this.streams);
+  /** Runs another program in another shell, with the same streams, or others. */
+  callIn(shell: Shell, words: readonly string[], streams: Partial<Streams> = {}): Process<number> {
+    return this.runs(shell, words, { ...this.streams, ...streams });
   }
 }
 

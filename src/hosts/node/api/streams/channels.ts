@@ -25,8 +25,8 @@ export const channelProtocols = [
   'base64.channel.k8s.io',
 ];
 
-/** exec and attach over a WebSocket. */
-export function channelOutlet(client: WebSocket, hear: (data: string | null) => void): Outlet {
+/** exec and attach over a WebSocket. Only `wanted` streams are sent, and `begin` sends the empty first message. */
+export function channelOutlet(client: WebSocket, wanted: readonly string[], hear: (data: string | null) => void) {
   const take = inputDecoder(hear);
   onFrame(client, ({ channel, data }) => {
     // Terminal resize messages and unknown channels are ignored.
@@ -39,14 +39,15 @@ export function channelOutlet(client: WebSocket, hear: (data: string | null) => 
     else sendFrame(client, { channel, data: Buffer.from(bytesOfContent(text)) });
   };
   return {
-    stdout: (text) => send(STDOUT, text),
-    stderr: (text) => send(STDERR, text),
+    begin: () => send(wanted.includes('stdout') ? STDOUT : wanted.includes('stderr') ? STDERR : ERROR, ''),
+    stdout: (text) => void (wanted.includes('stdout') && send(STDOUT, text)),
+    stderr: (text) => void (wanted.includes('stderr') && send(STDERR, text)),
     end: (status) => {
       const text = /^v[45]\./.test(client.protocol) ? JSON.stringify(status) : lastWords(status);
       if (text !== '') send(ERROR, text);
       client.close(1000);
     },
-  };
+  } satisfies Outlet & { begin(): void };
 }
 
 /**

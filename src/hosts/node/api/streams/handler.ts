@@ -3,6 +3,7 @@ import type { Duplex } from 'node:stream';
 import { createWebSocketStream, type WebSocket, WebSocketServer } from 'ws';
 import { badRequest, type Status } from '../../../../simulation/cluster/api.ts';
 import type { ServerHost } from '../../server-host.ts';
+import { isTrue } from '../query.ts';
 import { statusReply } from '../reply.ts';
 import { channelOutlet, channelProtocols } from './channels.ts';
 import { Forwards } from './forward.ts';
@@ -86,15 +87,11 @@ export class StreamHandler {
     socket: Duplex,
     head: Buffer,
   ): void {
-    if (isSpdy(incoming)) {
-      const wanted = ['stdin', 'stdout', 'stderr'].filter((name) =>
-        /^(true|1)$/.test(url.searchParams.get(name) ?? ''),
-      );
-      return serveSession(beginSpdy(incoming, socket, head), session, ['error', ...wanted]);
-    }
+    const wanted = ['stdin', 'stdout', 'stderr'].filter((name) => isTrue(url.searchParams.get(name) ?? 'false'));
+    if (isSpdy(incoming)) return serveSession(beginSpdy(incoming, socket, head), session, ['error', ...wanted]);
     this.accept(incoming, socket, head, (client) => {
-      const outlet = channelOutlet(client, (data) => session.hear(data));
-      setTimeout(() => session.connect(outlet), FIRST_WORD_MS);
+      const outlet = channelOutlet(client, wanted, (data) => session.hear(data));
+      setTimeout(() => (outlet.begin(), session.connect(outlet)), FIRST_WORD_MS);
     });
   }
 

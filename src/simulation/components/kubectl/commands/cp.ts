@@ -47,7 +47,7 @@ export const cp: Command = {
 type Run = (
   command: readonly string[],
   input?: string,
-) => Process<{ readonly output: string; readonly exitCode: number }>;
+) => Process<{ readonly output: string; readonly errors: string; readonly exitCode: number }>;
 
 function placeOfWord({ namespace }: Session, word: string): CopyPlace {
   const colon = word.indexOf(':');
@@ -83,9 +83,10 @@ function* toPod(
   const isFolder = (yield* run(['test', '-d', to])).exitCode === 0;
   const target = isFolder ? `${to.replace(/\/+$/, '')}/${baseOf(from)}` : to;
   const archive = packArchive(members.map((member) => ({ ...member, path: `${baseOf(target)}${member.path}` })));
-  const { output, exitCode } = yield* run(['tar', '-xmf', '-', '-C', folderOf(target)], archive);
+  const { output, errors, exitCode } = yield* run(['tar', '-xmf', '-', '-C', folderOf(target)], archive);
   if (exitCode === 0) return;
   session.out(output);
+  session.err(errors);
   throw new KubectlError(`command terminated with exit code ${exitCode}`, exitCode);
 }
 
@@ -116,7 +117,7 @@ function* runIn(
   container: string,
   command: readonly string[],
   input?: string,
-): Process<{ output: string; exitCode: number }> {
+): ReturnType<Run> {
   const body = { container, command, stdin: input !== undefined, tty: false, stream: true };
   const reply = yield* session.send<KubeObject>({
     ...placeOf(builtIn('', 'pods'), namespace),
@@ -129,14 +130,15 @@ function* runIn(
   const { stream } = reply as unknown as WatchAnswer;
   const mailbox = new Mailbox<ContainerOutput>(session.client.actor, stream);
   if (input !== undefined) for (const data of [input, null]) stream.tell('request', 'input', '', data);
-  let output = '';
+  let [output, errors] = ['', ''];
   for (let event = yield* mailbox.next(); event !== undefined; event = yield* mailbox.next()) {
     if ('stdout' in event) output += event.stdout;
+    else if ('stderr' in event) errors += event.stderr;
     else if ('error' in event) fail(event.error);
     else if ('exitCode' in event) {
       mailbox.close();
-      return { output, exitCode: event.exitCode };
+      return { output, errors, exitCode: event.exitCode };
     }
   }
-  return { output, exitCode: 0 };
+  return { output, errors, exitCode: 0 };
 }
