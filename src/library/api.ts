@@ -7,6 +7,10 @@ export interface Scenario {
   readonly zones?: readonly string[];
   /** From `'1.32'` to `'1.37'`. Default: `'1.37'`, or `'1.32'` for the text of a scenario file. */
   readonly kubernetesVersion?: string;
+  /** Whether CoreDNS runs. Default: `'control-plane'`, which runs it there, or `false` for text. */
+  readonly dns?: boolean | string;
+  /** Default: `'policy'`, which enforces NetworkPolicies, or `'bridge'`, which ignores them, for text. */
+  readonly networkPlugin?: string;
   /** The same seed and the same calls give the same results. Default: `kubeglass`. */
   readonly seed?: string | number;
   /** What applications cost, need and call. The manual lists the fields under Container images (docs/IMAGES.md). */

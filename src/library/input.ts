@@ -5,6 +5,7 @@ import {
   parseScenario,
   type Refusal,
   type SessionFile,
+  type Topology,
 } from '../protocol/index.ts';
 import { refusalText } from '../protocol/validation/refusal-text.ts';
 import { contentOf, readScenarioText, wrongFileProblem } from '../protocol/scenarios/scenario-text.ts';
@@ -36,10 +37,23 @@ function dataOf(text: string): unknown {
   return value;
 }
 
+/** Adds DNS and NetworkPolicies to a scenario object, except where kubeadm or minikube decides what a cluster has. */
+function withNetwork(source: unknown): unknown {
+  if (typeof source !== 'object' || source === null || Array.isArray(source) || 'version' in source) return source;
+  const { bare, minikube, cloud, dns, networkPlugin } = source as Partial<Topology>;
+  if (bare || minikube) return source;
+  return {
+    ...source,
+    // On the control plane, CoreDNS takes no room from the workers and survives their faults.
+    dns: dns ?? 'control-plane',
+    networkPlugin: networkPlugin ?? (cloud ? 'routed-policy' : 'policy'),
+  };
+}
+
 /** `hasManifests` means that the session's first command applies the scenario's `manifests`. */
 export function readSource(source: unknown): { readonly session: SessionFile; readonly hasManifests: boolean } {
   const isText = typeof source === 'string';
-  const data = isText ? dataOf(source) : source;
+  const data = isText ? dataOf(source) : withNetwork(source);
   // A scenario file describes the same cluster here as in the page and the server.
   const checked = parseScenario(data, { kubernetesVersion: isText ? IMPLIED_VERSION : LATEST_VERSION });
   if (!checked.ok) throw errorOf(checked.refusal);

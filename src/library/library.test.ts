@@ -117,3 +117,58 @@ test.each([
   expect(() => cluster.link('', { includeSecrets: 'no' as never })).toThrow('{ includeSecrets: true }');
   expect(JSON.parse(unpackText(cluster.link('', { includeSecrets: true }).slice(3), 1e6)!)).toEqual(cluster.session());
 });
+
+const DENY_ALL = `kubectl apply -f - <<END
+{"apiVersion": "networking.k8s.io/v1", "kind": "NetworkPolicy", "metadata": {"name": "deny"}, "spec": {"podSelector": {}}}
+END`;
+
+test.each([
+  [undefined, true, true],
+  [{ nodes: 1 }, true, true],
+  [{ nodes: 1, dns: undefined, cloud: true }, true, true],
+  [{ nodes: 1, controlPlane: { node: false } }, true, true],
+  [{ nodes: 1, running: [] }, true, true],
+  [{ nodes: 1, dns: false }, false, true],
+  [{ nodes: 1, networkPlugin: 'bridge' }, true, false],
+  ['nodes: 1', false, false],
+])('from %j, DNS is %s and NetworkPolicies are %s, also in a replay', async (source, hasDns, enforces) => {
+  const first = await createCluster(source);
+  await first.run('kubectl run web --image=nginx --port=80 --expose; kubectl run c --image=busybox -- sleep 1d');
+  await first.run('kubectl wait --for=condition=Ready pod --all; sleep 2');
+  const cluster = await createCluster(first.session());
+  expect(cluster.differences).toEqual([]);
+  const reaches = async (host: string) => (await cluster.run(`kubectl exec c -- wget -T2 -O- ${host}`)).exitCode === 0;
+  expect(await reaches('web')).toBe(hasDns);
+  await cluster.run(`${DENY_ALL}\nsleep 2`);
+  expect(await reaches('$(kubectl get pod web -o jsonpath={.status.podIP})')).toBe(!enforces);
+});
+
+test.each([{ bare: true }, { minikube: true }, { hollow: true }])('%j needs no other setting', async (source) => {
+  await expect(createCluster({ nodes: 1, ...source })).resolves.toBeDefined();
+});
+
+test.each([
+  ['kubectl exec p -- BOTH', 'e\n'],
+  ['echo | kubectl exec -i p -- timeout 5 xargs BOTH', 'e\n'],
+  ['echo | kubectl run -qi q --image=busybox --restart=Never -- BOTH', 'e\n'],
+  ['echo | kubectl debug -qi p --image=busybox -- BOTH 2>err; tail -1 err >&2', 'e\n'],
+  ['sudo timeout 5 BOTH', 'e\n'],
+  ['ssh node-1 "BOTH"', 'e\n'],
+  ['ssh -tt node-1 "BOTH"', ''],
+  ['ssh node-1 "crictl exec ID BOTH"', 'e\n'],
+  ['ssh node-1 "crictl exec -it ID BOTH"', ''],
+  ['ssh node-1 "crictl logs ID"', 'e\n'],
+  ['kubectl logs p', ''],
+])('the standard error of %s is %j', async (line, stderr) => {
+  const cluster = await createCluster('nodes: 1');
+  await cluster.run("kubectl run p --image=busybox -- sh -c 'echo o; echo e >&2; sleep 1d'; sleep 20");
+  const command = line.replace('BOTH', "sh -c 'sleep 3; echo o; echo e >&2'").replace('ID', '\\$(crictl ps -q)');
+  expect(await cluster.run(command)).toEqual({ stdout: stderr ? 'o\n' : 'o\ne\n', stderr, exitCode: 0 });
+});
+
+test('nginx prints its version and its test results on standard error', async () => {
+  const cluster = await createCluster('nodes: 1');
+  await cluster.run('kubectl run p --image=nginx; kubectl wait --for=condition=Ready pod/p');
+  const { stdout, stderr } = await cluster.run("kubectl exec p -- sh -c 'nginx -v; nginx -t'");
+  expect([stdout, stderr]).toEqual(['', expect.stringMatching(/^nginx version.*test is successful\n$/s)]);
+});
