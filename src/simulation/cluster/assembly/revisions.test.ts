@@ -64,6 +64,7 @@ const examples: Readonly<Record<string, Example>> = {
     ),
   },
   ignoresPermissions: succeeds("kubectl exec user -- sh -c 'cd /tmp; echo true > a; chown 5 a && ./a'"),
+  misroutesStderr: { line: 'echo "[$(kubectl exec user -- sh -c \'echo e >&2\')]"', works: '[e]' },
   '4: options of Linux commands': succeeds('ls -i --no-such-option && hostname other'),
   ignoresBuildErrors: succeeds("printf 'FROM alpine\\nRUN exit 1' > Dockerfile; docker build -t you/broken ."),
   'ignoresPermissions: capabilities': {
@@ -273,7 +274,6 @@ const examples: Readonly<Record<string, Example>> = {
     works: 'not supported by Kubeglass',
   },
   misreadsLoginFlags: succeeds('true | docker login -u you -p -'),
-  misroutesStderr: { line: 'echo "[$(kubectl exec user -- sh -c \'echo e >&2\')]"', works: '[e]' },
   encodesBytesAsText: { line: "printf '\\303A' | base64", works: 'w4NB' },
   installsCalicoAsFlannel: {
     on: 'latest',

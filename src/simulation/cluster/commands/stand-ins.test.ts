@@ -117,7 +117,7 @@ describe('stand-ins', () => {
     create({ ports: [{ containerPort: 8080 }] });
     wait(3);
     const get = (port: number) => kubectl(`exec client -- wget -qO- ${pod().status!.podIP}:${port}`);
-    expect(get(8080).stdout).toContain('refused');
+    expect(get(8080).stderr).toContain('refused');
     wait(10);
     for (const port of [8080, 1234]) expect(get(port).stdout).toBe('Kubeglass stand-in for my-app:1.0 on app\n');
   });
