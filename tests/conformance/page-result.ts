@@ -3,6 +3,7 @@ import { type KubernetesVersion, kubernetesVersions } from '../../src/simulation
 import { normalizeUnstable } from './unstable-output.ts';
 import { diff, squeeze } from './golden/golden.mjs';
 import type { CheckResult } from './known-differences.ts';
+import { withoutVarying } from './varying-results.ts';
 
 export interface StepResult {
   readonly line: number;
@@ -27,8 +28,9 @@ export const matches = (name: string, words: readonly string[]): boolean =>
 
 /** A transcript passes if every step prints what was recorded. */
 export function pageResult(name: string, steps: readonly StepResult[]): CheckResult {
+  const stable = (line: number, output: string): string => withoutVarying(name, line, normalizeUnstable(`${output}\n`));
   const lines = steps
-    .map((step) => ({ ...step, want: normalizeUnstable(`${step.want}\n`), got: normalizeUnstable(`${step.got}\n`) }))
+    .map((step) => ({ ...step, want: stable(step.line, step.want), got: stable(step.line, step.got) }))
     .filter(({ want, got }) => squeeze(want) !== squeeze(got))
     .flatMap(({ line, step, want, got }) => [`line ${line}: ${step.split('\n')[0]}`, ...diff(want, got).slice(0, 30)]);
   return lines.length === 0 ? { name } : { name, difference: lines.join('\n') };
