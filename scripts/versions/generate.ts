@@ -84,7 +84,8 @@ class Changes {
   private describe(struct: string, field: string, description: string): void {
     const old = texts[struct]?.[field] ?? '';
     const values = laterEnumWords(/\n*Possible enum values:[\s\S]*$/.exec(old)?.[0] ?? '');
-    if (description === '' || description + values === old) return;
+    // The source indents some lines that Kubernetes doesn't, so a change in whitespace alone is none.
+    if (description === '' || (description + values).replaceAll(/\s+/g, ' ') === old.replaceAll(/\s+/g, ' ')) return;
     for (const table of [texts, this.descriptions]) put(table, struct, field, description + values);
   }
 }

@@ -45,7 +45,7 @@ export const parseReason = (text = ''): SchedulerReason => ({
  * message has no reasons.
  */
 export function parseSchedulerMessage(message = ''): SchedulerMessage {
-  const summary = message.replace(/ (no new claims to deallocate, )?preemption:.*/, '');
+  const summary = message.replace(/ (no new claims to deallocate, )?preemption:.*|(?<=\.) not found$/, '');
   const [, all = '0', list] = /^0\/(\d+) nodes are available: (.*?)\.?$/.exec(summary) ?? [];
   const reasons = (list?.split(/, (?=\d+ )/) ?? []).map((part) => {
     const [, count = all, text = ''] = /^(?:(\d+) )?(.*)$/.exec(part)!;

@@ -169,7 +169,7 @@ export function* claims(cluster: Cluster): Generator<Mistake> {
 /** Pods on several nodes that need one volume. */
 export function* sharedClaims(cluster: Cluster): Generator<Mistake> {
   for (const { claim, source, users, at: inClaim } of claimsIn(cluster)) {
-    const user = users.find(({ trouble }) => /Multi-Attach|ReadWriteOncePod/.test(trouble?.message ?? ''));
+    const user = users.find(({ trouble }) => /Volume is already|ReadWriteOncePod/.test(trouble?.message ?? ''));
     const count = users.reduce((sum, { object, pods }) => sum + (object.spec.replicas ?? pods.length), 0);
     if (source !== claim || count < 2 || claim.spec.accessModes.some((mode: string) => mode.endsWith('Many'))) continue;
     const shown = user ?? users.find(({ object }) => object.spec.replicas > 1);

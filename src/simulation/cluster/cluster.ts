@@ -11,7 +11,7 @@ import type { KeyValue } from '../contracts/etcd.ts';
 import { leniencyOf } from '../contracts/leniency.ts';
 import { type Actor, Engine } from '../engine/index.ts';
 import { type Release, releaseOf } from '../versions/index.ts';
-import { withoutLaterGates } from './assembly/later-gates.ts';
+import { withoutLaterChanges, withoutLaterGates } from './assembly/later-features.ts';
 import { ApiCalls } from './commands/api-calls.ts';
 import { assemble, type Assembly } from './assembly/assembly.ts';
 import type { LazyModule } from '../loading/lazy-module.ts';
@@ -76,7 +76,8 @@ export class Cluster {
     const [network, release] = [networkSettings(topology.timings), releaseOf(topology.kubernetesVersion)];
     // Up to revision 8, a storm had the earlier CPU accounting. It keeps that, and so its score.
     const leniency = { ...leniencyOf(revision), ...(topology.storm && revision <= 8 && { ignoresCgroups: true }) };
-    const adaptRelease = leniency.lacksLaterGates ? withoutLaterGates : undefined;
+    const adapt = leniency.lacksLaterGates ? withoutLaterGates : withoutLaterChanges;
+    const adaptRelease = leniency.lacksLaterChanges ? adapt : undefined;
     this.engine = new Engine({ seed, naming, freeze, traceCapacity, network, release, adaptRelease, leniency });
     this.assembly = assemble(this.engine, topology);
     this.calls = new ApiCalls(this.assembly);

@@ -118,6 +118,8 @@ export const removedInRevision = {
   dropsRequestOptions: 9,
   /** Containers, nginx and redis-cli write errors to stdout, and `ssh -t` doesn't, so captured output stays the same. */
   misroutesStderr: 9,
+  /** Later versions keep v1.32's delay before the NoExecute taint, its wording of events and some of its kubectl. */
+  lacksLaterChanges: 9,
 } as const;
 
 /** A session's revision, and the earlier behaviors that it has. An empty object stands for the current rules. */

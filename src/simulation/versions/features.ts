@@ -33,6 +33,7 @@ export const features = {
   HPAConfigurableTolerance: '1.35',
   ImageVolume: '1.35',
   KubeletCrashLoopBackOffMax: '1.35',
+  KubeletEnsureSecretPulledImages: '1.35',
   PodTopologyLabelsAdmission: '1.35',
   /** The gate ChangeContainerStatusOnKubeletRestart is off. */
   KeepsContainerStatusOnKubeletRestart: '1.35',
@@ -99,17 +100,16 @@ export const features = {
   DeleteNamesNamespace: '1.34',
   /** `kubectl autoscale` has `--cpu` and `--memory`, and `--cpu-percent` is deprecated. */
   AutoscaleResourceFlags: '1.34',
-  /** `kubectl describe daemonset` shows the namespace. */
-  DescribesDaemonSetNamespace: '1.34',
   /** kubectl reports an unknown command with `error:` instead of `Error:`. */
   LowerCaseUnknownCommand: '1.34',
 
   /** kubectl has `-o kyaml`. */
   KYAML: '1.35',
-  /** ServiceAccounts have no SECRETS column. */
+  /** ServiceAccounts have no SECRETS column, and `kubectl describe` doesn't look for their Secrets. */
   NoSecretsColumn: '1.35',
   /** kube-proxy warns when it starts in IPVS mode. */
   IPVSDeprecated: '1.35',
+  PreferCloseDeprecated: '1.35',
 
   /** A Service with `externalIPs` gets a deprecation warning. */
   ExternalIPsDeprecated: '1.36',
@@ -117,13 +117,78 @@ export const features = {
   WaitsForSeveralConditions: '1.36',
   /** `kubectl get nodes -o wide` shows the architecture after the kernel version. */
   NodeArchitectureShown: '1.36',
+  MarksDefaultIngressClass: '1.36',
 
   /** metrics.k8s.io has the version v1. */
   MetricsV1: '1.37',
   /** The error for a probe's unknown port name says "not found", instead of being that of parsing a number. */
   PortNameNotFound: '1.37',
-  /** The scheduler no longer says "no new claims to deallocate". The version is inferred from kubernetes#140222's date. */
+
+  // Controllers. Source of this and the next groups: the release branches' code.
+  /** A Service's named `targetPort` can be a sidecar's port. */
+  SidecarPortsInSlices: '1.33',
+  LabelsManagedEndpoints: '1.33',
+  /** The NoExecute taint is added, or removed, in the pass that finds a node NotReady, or Ready again. */
+  TaintsInSamePass: '1.34',
+  HPARetriesConflicts: '1.34',
+  /** A pod counts as available as soon as `minReadySeconds` have passed. */
+  ExactReplicaSetAvailability: '1.34',
+  ExactStatefulSetAvailability: '1.35',
+  CapitalizedStatefulSetEvents: '1.35',
+  /** "Waiting for detach" replaces "Multi-Attach error". */
+  WaitingForDetachEvent: '1.36',
+  /** A StatefulSet's `currentRevision` also catches up with the `OnDelete` strategy. */
+  CompletesOnDeleteUpdates: '1.37',
+  /** A new or changed HPA doesn't wait for the next sync period. */
+  HPAActsAtOnce: '1.37',
+
+  // Messages of the scheduler and the kubelet.
+  NamesVolumeNodeAffinity: '1.33',
+  RewordedReadWriteOncePod: '1.34',
+  /** "Container started" replaces "Started container NAME", and `kubectl describe` puts the container before events. */
+  UnnamedContainerEvents: '1.35',
+  ExplainsFullImageDisk: '1.35',
+  /** The scheduler no longer says "no new claims to deallocate". */
   QuietClaimsPostFilter: '1.37',
+  NamesPreemptionNode: '1.37',
+
+  // Validation.
+  /** A StatefulSet's `serviceName` must be a DNS label. A real v1.33 checks that too. */
+  ValidatesServiceName: '1.34',
+  HPATargetNeedsGroup: '1.34',
+  RewordedLabelErrors: '1.35',
+  RewordedClassErrors: '1.36',
+  RewordedRoleErrors: '1.37',
+  NamesImmutableStatefulSetField: '1.37',
+
+  // kubectl describe.
+  DescribesDaemonSetNamespace: '1.33',
+  DescribesOptionalSources: '1.33',
+  DescribesPortNames: '1.34',
+  DescribesAppProtocol: '1.36',
+  DescribesTimeZone: '1.36',
+  OmitsKubeProxyVersion: '1.36',
+  /** A field such as `podIPs` is titled "Pod IPs" instead of "Pod I Ps". */
+  JoinsAcronyms: '1.36',
+  DescribesProbeThresholds: '1.37',
+  DescribesStatefulSetPolicies: '1.37',
+
+  // Other kubectl commands.
+  WarnsThatAttachIsLogged: '1.34',
+  ScaleReportsNotFound: '1.35',
+  DebugsWithGeneralProfile: '1.36',
+  DrainSaysCannotDeleteOnce: '1.36',
+  /** `apply --dry-run=client` prints the patched object instead of the live one, and can say "unchanged". */
+  DryRunApplyMerges: '1.36',
+  /** `logs -f` tries again while the container hasn't started. */
+  FollowWaitsForLog: '1.36',
+  LabelSaysModified: '1.36',
+  ListsValidContainers: '1.36',
+  UndoWarnsAboutApply: '1.36',
+  ExecRefusesExtraArguments: '1.37',
+  NamesMissingGroup: '1.37',
+  /** `run` words its errors differently, and `--expose` prints the pod before the Service. */
+  RewrittenRun: '1.37',
 
   // kubeadm and the tools on a machine.
   /** kubeadm's errors start with `error: `. */

@@ -34,5 +34,5 @@ export const isAssumed = ({ commands, topology }: SessionFile, node: string): bo
 export function resultFor(workload: string, { pending }: Pick<FailureOutcome, 'pending'>): SecondNode['result'] {
   const stuck = pending.find((one) => one.workload === workload);
   if (!stuck) return 'replaced';
-  return stuck.message.includes('Multi-Attach') ? 'attached' : 'pending';
+  return stuck.message.includes('Volume is already') ? 'attached' : 'pending';
 }

@@ -128,7 +128,7 @@ function lastingReason({ kind, findings, pending, secondNode }: FailureOutcome, 
   if (stuck?.state === 'terminating') return isZonal && kind === 'zone' ? 'heldInZone' : 'held';
   if (stuck?.state === 'not-evicted') return 'notEvicted';
   if (isZonal && kind === 'zone') return 'zoneLost';
-  if (retried === 'attached' || stuck?.message.includes('Multi-Attach')) return 'attached';
+  if (retried === 'attached' || stuck?.message.includes('Volume is already')) return 'attached';
   return isZonal && retried !== 'pending' ? 'stranded' : 'down';
 }
 
@@ -257,7 +257,7 @@ export function notesOf(say: Say, outcome: FailureOutcome, nameOf: Namer, told?:
   const dead = deadEndpointsIn(outcome);
   const isHeld =
     terminating.length > 0 ||
-    pending.some(({ message }) => message.includes('Multi-Attach')) ||
+    pending.some(({ message }) => message.includes('Volume is already')) ||
     secondNode.some(({ result }) => result === 'attached');
   return [
     // A whole report explains each loss in a section of its own.

@@ -165,6 +165,12 @@ const examples: Readonly<Record<string, Example>> = {
       create('Service', 'wide', 'type: LoadBalancer, ports: [{port: 80}], loadBalancerSourceRanges: [10.1.2.3/16]'),
     ),
   },
+  lacksLaterChanges: {
+    on: 'latest',
+    setup: 'kubectl run worded --image=nginx; kubectl wait --for=condition=Ready pod/worded',
+    line: 'kubectl events --for pod/worded | grep -o "Started container worded"',
+    works: 'Started container worded',
+  },
   '6: arguments of text tools': {
     line: 'echo x | tr x y z',
     works: 'y\n',

@@ -103,7 +103,7 @@ export function validationProblems(
     });
     return kind.strategy
       .validate(made, release)
-      .map((error) => (release.has('JsonErrorValues') ? jsonErrorsModule.get().withJsonValues(error, release) : error))
+      .map((error) => (release.has('JsonErrorValues') ? jsonErrorsModule.get().inLaterWords(error, release) : error))
       .map((error: FieldError) => ({ message: errorText(error), field: error.field }));
   } catch {
     // The API server decodes more strictly before it validates, so it will give a better message.

@@ -7,6 +7,6 @@ import type { Release } from '../../versions/index.ts';
 /** Validators print values as v1.32 does. This rewrites the errors of a 422 response for a later release. */
 export function* withErrorValues(response: ApiResponse<unknown>, release: Release): Process<ApiResponse<unknown>> {
   if (!release.has('JsonErrorValues')) return response;
-  const { withJsonValues } = yield* jsonErrorsModule.load();
-  return { ...response, body: withErrors(response.body as Status, (error) => withJsonValues(error, release)) };
+  const { inLaterWords } = yield* jsonErrorsModule.load();
+  return { ...response, body: withErrors(response.body as Status, (error) => inLaterWords(error, release)) };
 }

@@ -34,6 +34,13 @@ export function isPodAvailable(pod: PodObject, minReadySeconds: number, nowUs: n
   return sinceUs !== undefined && sinceUs + minReadySeconds * 1_000_000 < nowUs;
 }
 
+/** The µs until the next ready pod is available, or 0 if none waits. Source: v1.34, FindMinNextPodAvailabilityCheck. */
+export function untilAvailableUs(pods: Iterable<PodObject>, minReadySeconds: number, nowUs: number): number {
+  const waiting = [...pods].filter((pod) => isPodReady(pod) && !isPodAvailable(pod, minReadySeconds, nowUs));
+  const sinceUs = waiting.map((pod) => timeToUs(podCondition(pod, 'Ready')!.lastTransitionTime) ?? nowUs);
+  return waiting.length === 0 ? 0 : Math.min(...sinceUs) + minReadySeconds * 1_000_000 + 1 - nowUs;
+}
+
 /**
  * Sets one condition, or returns undefined if nothing changes. The transition time changes only with the status.
  * Source: kubernetes v1.32 pkg/api/v1/pod/util.go, UpdatePodCondition.

@@ -285,11 +285,7 @@ export class Scheduler {
     }
     let outcome = framework.runPostFilter(state, info, diagnosis);
     if (outcome.victims.length > 0) outcome = yield* this.preempt(info, outcome);
-    diagnosis.postFilterMessage = postFilterMessage(
-      outcome.status?.message ?? '',
-      diagnosis.preFilterMessage !== '',
-      this.self.release,
-    );
+    diagnosis.postFilterMessage = postFilterMessage(outcome, diagnosis.preFilterMessage !== '', this.self.release);
     const message = diagnosis.message();
     this.log.amend(info, {
       message,

@@ -105,3 +105,12 @@ class Echo {
     return text.slice(length);
   }
 }
+
+/** Source: kubectl cmd/attach/attach.go, Run. */
+export function announceAttach(session: Session): void {
+  if (session.release.has('WarnsThatAttachIsLogged'))
+    session.err(
+      'All commands and output from this session will be recorded in container logs, including credentials and sensitive information passed through the command prompt.\n',
+    );
+  session.err("If you don't see a command prompt, try pressing enter.\n");
+}

@@ -48,21 +48,24 @@ const namesOf = (list: unknown): string[] => ((list ?? []) as readonly { name: s
  * Returns the default container and prints a notice about it. Source: kubectl pkg/cmd/util/podcmd,
  * FindOrDefaultContainerByName.
  */
-export function defaultContainer(session: Session, { metadata, spec }: KubeObject, quiet = false): string {
-  const names = namesOf(spec.containers);
-  const annotated = metadata.annotations?.['kubectl.kubernetes.io/default-container'];
+export function defaultContainer(session: Session, pod: KubeObject, quiet = false): string {
+  const [names, all] = [namesOf(pod.spec.containers), listedContainers(pod)];
+  const annotated = pod.metadata.annotations?.['kubectl.kubernetes.io/default-container'];
   if (annotated !== undefined && names.includes(annotated)) return annotated;
-  const all = [
-    ...names,
-    ...namesOf(spec.ephemeralContainers).map((name) => `${name} (ephem)`),
-    ...namesOf(spec.initContainers).map((name) => `${name} (init)`),
-  ];
   if (all.length > 1 && !quiet) session.err(`Defaulted container "${names[0]}" out of: ${all.join(', ')}\n`);
   return names[0];
 }
 
-export const allContainers = ({ spec }: KubeObject): string[] => [
+const listedContainers = ({ spec }: KubeObject): string[] => [
   ...namesOf(spec.containers),
-  ...namesOf(spec.initContainers),
-  ...namesOf(spec.ephemeralContainers),
+  ...namesOf(spec.ephemeralContainers).map((name) => `${name} (ephem)`),
+  ...namesOf(spec.initContainers).map((name) => `${name} (init)`),
 ];
+
+/** kubectl's error if the pod has no such container. Before v1.36, it's `earlier`, which differs by command. */
+export function containerError(session: Session, pod: KubeObject, name: string, earlier?: string): string | undefined {
+  const all = listedContainers(pod);
+  if (name === '' || all.some((one) => one.split(' ')[0] === name)) return undefined;
+  if (!session.release.has('ListsValidContainers')) return earlier;
+  return `container ${name} is not valid for pod ${pod.metadata.name} out of: ${all.join(', ')}`;
+}

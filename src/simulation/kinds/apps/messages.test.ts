@@ -111,7 +111,7 @@ const rows2: readonly Row[] = [
   ['spec: {minReadySeconds: -1}', 'spec.minReadySeconds: Invalid value: -1: must be greater than or equal to 0'],
   [
     'spec: {selector: {matchLabels: null}}',
-    'spec.selector: Invalid value: v1.LabelSelector{MatchLabels:map[string]string(nil), MatchExpressions:[]v1.LabelSelectorRequirement(nil)}: empty selector is invalid for ReplicaSet',
+    'spec.selector: Invalid value: v1.LabelSelector{MatchLabels:map[string]string(nil), MatchExpressions:[]v1.LabelSelectorRequirement(nil)}: empty selector is invalid for deployment',
   ],
   [
     'spec: {template: {metadata: {labels: null}}}',

@@ -79,7 +79,7 @@ function validate(set: Typed<ReplicaSet>, release?: Release): FieldError[] {
   return [
     ...nonNegative(spec.replicas, at.child('replicas')),
     ...nonNegative(spec.minReadySeconds, at.child('minReadySeconds')),
-    ...selectorAndTemplateErrors(spec, 'ReplicaSet', at, release),
+    ...selectorAndTemplateErrors(spec, 'deployment', at, release),
   ];
 }
 

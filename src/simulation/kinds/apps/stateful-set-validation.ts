@@ -10,11 +10,12 @@ import { forbidden, goText, invalid, path, required, type FieldError, type Path 
 import { goIntOrString, goPointer, quote } from '../../apimachinery/go-format.ts';
 import type { Typed } from '../../apimachinery/meta.ts';
 import { validateAnnotations, validateLabels } from '../../apimachinery/object-meta.ts';
+import { isDNS1123Label } from '../../apimachinery/validation.ts';
 import type { Release } from '../../versions/index.ts';
 import { validatePodAnnotations } from '../core/pod/validate-annotations.ts';
 import { withField } from '../fill.ts';
 import { selectorIsUnreadable, workloadSelectorErrors } from '../label-validation.ts';
-import { nonNegative, oneOf } from '../values.ts';
+import { invalidFor, nonNegative, oneOf } from '../values.ts';
 import { validateClaimSpec } from '../core/claim-spec.ts';
 import { validatePodSpec } from '../core/pod/validation.ts';
 import { above100Errors, intOrPercentErrors, plainNumber } from './deployment/validation.ts';
@@ -74,6 +75,9 @@ function validateTemplateSpecs({ spec }: Typed<StatefulSet>, release?: Release):
     ...claims.flatMap((claim, i) =>
       validateClaimSpec(claim.spec ?? {}, at.child('volumeClaimTemplates').index(i).child('spec')),
     ),
+    ...(spec.serviceName && release.has('ValidatesServiceName')
+      ? invalidFor(at.child('serviceName'), spec.serviceName, isDNS1123Label(spec.serviceName))
+      : []),
     // The controller sets the hostname and subdomain.
     ...validatePodSpec(
       { ...pod, volumes, hostname: undefined, subdomain: undefined },
@@ -201,6 +205,14 @@ export function validateStatefulSetUpdate(
   const errors = validateStatefulSet(set, release);
   // A StatefulSet from before these checks can still be updated.
   if (validateTemplateSpecs(old, release).length === 0) errors.push(...validateTemplateSpecs(set, release));
+  if (release?.has('NamesImmutableStatefulSetField')) {
+    for (const field of ['selector', 'volumeClaimTemplates', 'serviceName', 'podManagementPolicy'] as const) {
+      const [value, struct] = [set.spec[field], field === 'selector' ? 'LabelSelector' : 'PersistentVolumeClaim'];
+      const shown = typeof value === 'object' ? goText(struct, [struct, value]) : (value ?? '');
+      if (!deepEqual(value, old.spec[field])) errors.push(invalid(at.child(field), shown, 'field is immutable'));
+    }
+    return errors;
+  }
   const fields = changeable.filter(
     (field) => field !== 'revisionHistoryLimit' || release?.has('MutableStatefulSetHistoryLimit'),
   );

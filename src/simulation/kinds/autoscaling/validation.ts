@@ -22,6 +22,9 @@ export function validateAutoscaler(scaler: Typed<HorizontalPodAutoscaler>, relea
   if (min != null && max < min)
     errors.push(invalid(at.child('maxReplicas'), max, 'must be greater than or equal to `minReplicas`'));
   errors.push(...validateReference(spec.scaleTargetRef, at.child('scaleTargetRef')));
+  const { apiVersion = '', kind } = spec.scaleTargetRef ?? {};
+  if (release?.has('HPATargetNeedsGroup') && kind !== 'ReplicationController' && !apiVersion.includes('/'))
+    errors.push(invalid(at.child('scaleTargetRef', 'apiVersion'), apiVersion, 'apiVersion must specify API group'));
   for (const [i, metric] of (spec.metrics ?? []).entries())
     errors.push(...validateMetric(metric, at.child('metrics').index(i)));
   if (min === 0 && least === 0 && !worksWithoutPods(spec.metrics))

@@ -21,6 +21,7 @@ type Json = Readonly<Record<string, unknown>>;
  * every unset field. Source: responses of a real v1.34.3.
  */
 export function internalValue([struct, value]: GoSource, release: Release): unknown {
+  if (Array.isArray(value)) return value.map((one: unknown) => internalValue([struct, one], release));
   return value == null ? null : structValue(structSchema(struct, release), value as Json);
 }
 
@@ -55,7 +56,10 @@ function structValue(schema: StructSchema, json: Json): Json {
       fields.flatMap(({ name, type }) => (json[name] == null ? [] : [[name, valueOf(type, json[name])]])),
     );
   const entry = (field: FieldSchema): [string, unknown] => [goName(field.name), fieldValue(schema, field, json)];
-  const { Metadata, ...result } = Object.fromEntries(fields.map(entry));
+  const internal = fields.filter(
+    ({ name }) => !(schema.name === 'PersistentVolumeClaim' && ['apiVersion', 'kind'].includes(name)),
+  );
+  const { Metadata, ...result } = Object.fromEntries(internal.map(entry));
   if (schema.name === 'PodSpec') {
     const host = Object.fromEntries(HOST_FIELDS.map((name) => entry(schema.fields.get(name)!)));
     const own = structValue(structSchema('PodSecurityContext', schema.release), (json.securityContext ?? {}) as Json);

@@ -5,12 +5,17 @@ import { unifiedHunks } from '../../apimachinery/unified-diff.ts';
 import type { Release } from '../../versions/index.ts';
 import { fromGoSyntax } from './go-syntax.ts';
 import { internalValue } from './internal-value.ts';
+import { reworded } from './reworded.ts';
+
+/** Rewrites a validation error for a release with `JsonErrorValues`. */
+export const inLaterWords = (error: FieldError, release: Release): FieldError =>
+  reworded(withJsonValues(error, release), release);
 
 /**
- * Rewrites a validation error for a release with `JsonErrorValues`. Source: responses of a real v1.34.3.
+ * Source: responses of a real v1.34.3.
  * Differs: from v1.34 on, a few rare validation errors still show their value in Go syntax instead of JSON.
  */
-export function withJsonValues(error: FieldError, release: Release): FieldError {
+function withJsonValues(error: FieldError, release: Release): FieldError {
   const { type, field, body, shown, diff } = error;
   const lines = (source: GoSource): string => `${goEscaped(JSON.stringify(internalValue(source, release), null, 1))}\n`;
   if (diff)

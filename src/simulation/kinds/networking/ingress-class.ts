@@ -8,12 +8,28 @@ import { ageOf } from '../age.ts';
 import { ageColumn, column, nameColumn } from '../columns.ts';
 import { declareKind } from '../declare.ts';
 import { changeField, fill } from '../fill.ts';
+import type { Printer } from '../kind.ts';
 import { domainPathErrors } from '../domain-path.ts';
 import { generationOnly } from '../strategies.ts';
 import { invalidFor, oneOf } from '../values.ts';
 import { referenceErrors } from './reference.ts';
 
 const maxControllerLength = 250;
+
+const printer = (marksDefault: boolean): Printer<Typed<IngressClass>> => ({
+  columns: [
+    nameColumn,
+    column('Controller', 'Controller that is responsible for handling this class'),
+    column('Parameters', 'A reference to a resource with additional parameters'),
+    ageColumn,
+  ],
+  row: ({ metadata, spec }, nowUs) => [
+    `${metadata.name}${marksDefault && metadata.annotations?.['ingressclass.kubernetes.io/is-default-class'] === 'true' ? ' (default)' : ''}`,
+    spec?.controller ?? '',
+    parameterText(spec),
+    ageOf(metadata.creationTimestamp, nowUs),
+  ],
+});
 
 /** Source: kubernetes v1.32 pkg/registry/networking/ingressclass/strategy.go. */
 export const ingressClassKind = declareKind<Typed<IngressClass>>({
@@ -38,20 +54,8 @@ export const ingressClassKind = declareKind<Typed<IngressClass>>({
       ...validate(it),
     ],
   },
-  printer: {
-    columns: [
-      nameColumn,
-      column('Controller', 'Controller that is responsible for handling this class'),
-      column('Parameters', 'A reference to a resource with additional parameters'),
-      ageColumn,
-    ],
-    row: ({ metadata, spec }, nowUs) => [
-      metadata.name ?? '',
-      spec?.controller ?? '',
-      parameterText(spec),
-      ageOf(metadata.creationTimestamp, nowUs),
-    ],
-  },
+  printer: printer(false),
+  inRelease: (release) => (release.has('MarksDefaultIngressClass') ? { printer: printer(true) } : {}),
 });
 
 function parameterText(spec: IngressClass['spec']): string {

@@ -20,6 +20,7 @@ import { type CountingWorld, simulatorLimits } from './simulator-limits.ts';
 import { storageObjectInUseProtection } from './storage-protection.ts';
 import { taintNodesByCondition } from './taint-nodes-by-condition.ts';
 import type { PolicyWorld } from './policy-match.ts';
+import { podTopologyLabels } from './topology-labels.ts';
 import { validatingAdmissionPolicy } from './validating-admission-policy.ts';
 
 interface AdmissionOptions {
@@ -52,6 +53,7 @@ export function admissionPlugins(
     persistentVolumeClaimResize(world),
     runtimeClass(world),
     defaultIngressClass(world),
+    ...(options.release.has('PodTopologyLabelsAdmission') ? [podTopologyLabels(world)] : []),
     ...(options.release.has('PodResizeValidator') ? [podResizeValidator(world)] : []),
     certificates(options.access, options.loopback),
     rbacEscalation(options.access),

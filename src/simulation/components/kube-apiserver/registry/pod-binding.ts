@@ -16,7 +16,7 @@ import { decode } from '../decode.ts';
 import { respond, Scope } from '../scope.ts';
 import type { ApiServer } from '../server.ts';
 import { readSubresource } from './subresource-body.ts';
-import { withTopologyLabels } from './topology-labels.ts';
+import { withTopologyLabels } from '../admission/topology-labels.ts';
 
 /**
  * POST pods/binding: assigns a pod to a node. A pod can be bound only once. Source: kubernetes v1.32
@@ -88,7 +88,9 @@ function assigned(server: ApiServer, scope: Scope, pod: KubeObject | undefined, 
     delete status.nominatedNodeName;
   return {
     ...pod,
-    metadata: withTopologyLabels(server, metadata, binding.target.name!),
+    metadata: scope.release.has('PodTopologyLabelsAdmission')
+      ? withTopologyLabels(metadata, server.resources.get('', 'nodes')?.cached('', binding.target.name!))
+      : metadata,
     spec: { ...spec, nodeName: binding.target.name },
     status,
   };

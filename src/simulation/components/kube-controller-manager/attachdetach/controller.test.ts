@@ -1,6 +1,7 @@
 import { createHash } from 'node:crypto';
 import { describe, expect, test } from 'vitest';
 import { type Anything, Bench } from '../../../../../tests/harness/controller-bench.ts';
+import { releaseOf } from '../../../versions/index.ts';
 import { multiAttachMessage } from './multi-attach.ts';
 import { attachmentName, mayAttachTwice } from './names.ts';
 
@@ -213,10 +214,10 @@ test('whose pods hold a volume is told without names of other namespaces', () =>
     pod('near', 'n'),
     { ...pod('far', 'n'), metadata: { name: 'far', namespace: 'other' } },
   ];
-  expect(multiAttachMessage('pv', mine, [near, far])).toBe(
+  expect(multiAttachMessage('pv', mine, [near, far], releaseOf())).toBe(
     'Multi-Attach error for volume "pv" Volume is already used by pod(s) near and 1 pod(s) in different namespaces',
   );
-  expect(multiAttachMessage('pv', mine, [far])).toBe(
+  expect(multiAttachMessage('pv', mine, [far], releaseOf())).toBe(
     'Multi-Attach error for volume "pv" Volume is already used by 1 pod(s) in different namespaces',
   );
   expect(

@@ -145,8 +145,9 @@ function reportMultiAttach(
   if (controller.told.get(key) === uids) return;
   controller.told.set(key, uids);
   const others = attached.flatMap(({ spec }) => wanted.get(spec.nodeName) ?? []);
+  const { release } = controller.context.self;
   for (const pod of pods)
-    say(controller, [pod], 'Warning', 'FailedAttachVolume', multiAttachMessage(name, pod, others));
+    say(controller, [pod], 'Warning', 'FailedAttachVolume', multiAttachMessage(name, pod, others, release));
   controller.context.why('attachdetach.multi-attach', `pods/${pods[0].metadata.namespace}/${pods[0].metadata.name}`, {
     volume: name,
     node,

@@ -155,6 +155,8 @@ export class EndpointsController extends Controller {
     const { subsets, truncated } = subsetsOf(this.entries(key, service).values());
     const labels: Record<string, string> = { ...service.metadata.labels };
     if (service.spec!.clusterIP === 'None') labels['service.kubernetes.io/headless'] = '';
+    if (this.context.self.release.has('LabelsManagedEndpoints'))
+      labels['endpoints.kubernetes.io/managed-by'] = 'endpoint-controller';
     const annotations = truncated ? { annotations: { [OVER_CAPACITY]: 'truncated' } } : {};
     const labelled = Object.keys(labels).length > 0 ? { labels } : {};
     return { apiVersion: 'v1', kind: 'Endpoints', metadata: { name, namespace, ...labelled, ...annotations }, subsets };

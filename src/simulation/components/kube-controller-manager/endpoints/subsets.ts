@@ -1,5 +1,6 @@
 import type { EndpointAddress, EndpointPort, EndpointSubset, Service } from 'kubernetes-types/core/v1.d.ts';
 import type { Typed } from '../../../apimachinery/meta.ts';
+import { targetPort } from '../endpointslice/endpoint.ts';
 import { isPodFinished, isPodReady, isPodTerminating, type PodObject } from '../pod-state.ts';
 
 interface Group {
@@ -63,18 +64,10 @@ function addressOf(service: Typed<Service>, pod: PodObject): EndpointAddress {
 
 function portsOf(service: Typed<Service>, pod: PodObject): EndpointPort[] {
   return (service.spec?.ports ?? []).flatMap((port) => {
-    const target = port.targetPort ?? port.port;
-    const number = typeof target === 'number' ? target || port.port : namedPort(pod, target, port.protocol ?? 'TCP');
+    const number = targetPort(port, pod, true);
     if (number === undefined) return [];
     return [{ ...(port.name ? { name: port.name } : {}), port: number, protocol: port.protocol ?? 'TCP' }];
   });
-}
-
-function namedPort(pod: PodObject, name: string, protocol: string): number | undefined {
-  for (const container of pod.spec?.containers ?? [])
-    for (const port of container.ports ?? [])
-      if (port.name === name && (port.protocol ?? 'TCP') === protocol) return port.containerPort;
-  return undefined;
 }
 
 /** Ready addresses are kept first. Source: endpoints_controller.go, truncateEndpoints. */

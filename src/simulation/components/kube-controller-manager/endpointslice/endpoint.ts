@@ -79,16 +79,16 @@ interface PortSet {
 const sharedPorts = new WeakMap<object, PortSet>();
 
 /** Returns the ports on which a pod serves a Service. Without named target ports, they're the same for all pods. */
-export function portsFor(service: ServiceObject, pod: PodObject): PortSet {
+export function portsFor(service: ServiceObject, pod: PodObject, withSidecars: boolean): PortSet {
   const ports = service.spec?.ports ?? [];
-  if (ports.some((port) => typeof port.targetPort === 'string')) return portSet(ports, pod);
-  return getOrInsert(sharedPorts, service, () => portSet(ports, pod));
+  if (ports.some((port) => typeof port.targetPort === 'string')) return portSet(ports, pod, withSidecars);
+  return getOrInsert(sharedPorts, service, () => portSet(ports, pod, withSidecars));
 }
 
 /** Source: endpointslice/utils.go, getEndpointPorts. */
-function portSet(servicePorts: readonly ServicePort[], pod: PodObject): PortSet {
+function portSet(servicePorts: readonly ServicePort[], pod: PodObject, withSidecars: boolean): PortSet {
   const ports = servicePorts.flatMap((port) => {
-    const number = targetPort(port, pod);
+    const number = targetPort(port, pod, withSidecars);
     if (number === undefined) return [];
     const appProtocol = port.appProtocol === undefined ? {} : { appProtocol: port.appProtocol };
     return [{ name: port.name ?? '', port: number, protocol: port.protocol ?? 'TCP', ...appProtocol }];
@@ -102,10 +102,11 @@ export const portKey = (ports: readonly EndpointPort[] | undefined): string =>
     .join(',');
 
 /** Source: kubernetes v1.32 pkg/api/v1/pod/util.go, FindPort. */
-function targetPort(port: ServicePort, pod: PodObject): number | undefined {
+export function targetPort(port: ServicePort, { spec }: PodObject, withSidecars: boolean): number | undefined {
   const target = port.targetPort ?? port.port;
   if (typeof target === 'number') return target === 0 ? port.port : target;
-  for (const container of pod.spec?.containers ?? [])
+  const sidecars = spec?.initContainers?.filter(({ restartPolicy }) => withSidecars && restartPolicy === 'Always');
+  for (const container of [...(spec?.containers ?? []), ...(sidecars ?? [])])
     for (const one of container.ports ?? [])
       if (one.name === target && (one.protocol ?? 'TCP') === (port.protocol ?? 'TCP')) return one.containerPort;
   return undefined;

@@ -87,7 +87,7 @@ export class Reconciler extends Controller {
         wanted.push({ uid, endpoint: undefined, portKey: '' });
         continue;
       }
-      const set = portsFor(service, pod);
+      const set = portsFor(service, pod, this.context.self.release.has('SidecarPortsInSlices'));
       ports.set(set.key, set.ports);
       wanted.push({ uid, endpoint: podToEndpoint(pod, node, service), portKey: set.key });
     }

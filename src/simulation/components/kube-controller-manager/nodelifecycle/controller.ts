@@ -216,8 +216,8 @@ export class NodeLifecycleController extends Controller {
   }
 
   /**
-   * Taints are based on the state observed at the start of the pass, so they're applied one pass later. Source:
-   * monitorNodeHealth's updateNodeFunc.
+   * Before `TaintsInSamePass`, taints are based on the state at the start of the pass, so they're applied one pass
+   * later. Source: monitorNodeHealth's updateNodeFunc; kubernetes#101407.
    */
   private *check(pass: Pass): Process<void> {
     const { node } = pass;
@@ -226,7 +226,11 @@ export class NodeLifecycleController extends Controller {
     const current = yield* this.updateHealth(node);
     if (current === undefined) return;
     pass.ready = current === 'True';
-    yield* this.disruption.taint(node, pass.zone, observed);
+    yield* this.disruption.taint(
+      node,
+      pass.zone,
+      this.context.self.release.has('TaintsInSamePass') ? current : observed,
+    );
     if (current !== 'True' && observed === 'True') {
       this.recorder.eventAbout(
         { kind: 'Node', name, uid: node.metadata.uid },

@@ -37,8 +37,14 @@ export class HorizontalController extends Controller {
   constructor(context: ControllerContext) {
     super(context);
     this.pods.addIndex(NAMESPACE_INDEX, byNamespace);
-    const seen = (autoscaler: AutoscalerObject): void => this.queue.addAfter(objectKey(autoscaler), PERIOD_US);
-    this.autoscalers.addHandler({ onWrite: seen, onDelete: (autoscaler) => this.forget(objectKey(autoscaler)) });
+    const isPrompt = context.self.release.has('HPAActsAtOnce');
+    const seen = (autoscaler: AutoscalerObject, isNew: boolean): void =>
+      this.queue.addAfter(objectKey(autoscaler), isPrompt && isNew ? 0 : PERIOD_US);
+    this.autoscalers.addHandler({
+      onAdd: (autoscaler) => seen(autoscaler, true),
+      onUpdate: (old, autoscaler) => seen(autoscaler, old.metadata.generation !== autoscaler.metadata.generation),
+      onDelete: (autoscaler) => this.forget(objectKey(autoscaler)),
+    });
     context.work(this.queue, WORKERS, (key) =>
       controllersModule.run(({ syncAutoscaler }) => syncAutoscaler(this, key)),
     );

@@ -286,6 +286,8 @@ function* rescale(
   statuses: MetricStatus[] | undefined,
 ): Process<undefined> {
   const { namespace, name } = scale.metadata;
+  // Without a resourceVersion, the update has the result of a retry after a conflict.
+  const metadata = controller.context.self.release.has('HPARetriesConflicts') ? { namespace, name } : scale.metadata;
   const reply = yield* controller.context.client.ask<KubeObject>(
     resource,
     'update',
@@ -293,7 +295,7 @@ function* rescale(
     name,
     'scale',
     undefined,
-    { ...scale, spec: { ...scale.spec, replicas: to } },
+    { ...scale, metadata, spec: { ...scale.spec, replicas: to } },
     undefined,
   );
   if (isFailure(reply)) {
@@ -317,6 +319,8 @@ function* rescale(
     'SucceededRescale',
     `the HPA controller was able to update the target scale to ${to}`,
   );
+  if (controller.context.self.release.has('HPAScaleToZero'))
+    draft.set('ScaledToZero', 'False', 'NotScaledToZero', 'the HPA controller did not scale the workload to zero');
   controller.recorder.event(autoscaler, 'Normal', 'SuccessfulRescale', `New size: ${to}; reason: ${reason}`);
   controller.context.why('horizontalpodautoscaler.rescaled', `horizontalpodautoscalers/${key}`, {
     target: name!,

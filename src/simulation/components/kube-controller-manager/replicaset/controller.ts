@@ -19,7 +19,7 @@ import { type ControllerContext, type SyncResult, Controller } from '../context.
 import { Expectations } from '../expectations.ts';
 import { textOf } from '../failures.ts';
 import { PodControl, podFromTemplate } from '../pod-control.ts';
-import { isPodActive, isPodAvailable, isPodReady, type PodObject } from '../pod-state.ts';
+import { isPodActive, isPodAvailable, isPodReady, type PodObject, untilAvailableUs } from '../pod-state.ts';
 import { selectorMatches } from '../selector.ts';
 import { podsToDelete } from './deletion-rank.ts';
 import type { Flavour, ReplicaSetObject } from './flavour.ts';
@@ -146,8 +146,13 @@ export class ReplicaSetController extends Controller {
     const failed = sameStatus(set.status, status) ? undefined : yield* this.updateStatus(set, status);
     if (failed !== undefined) return textOf(failed);
     const minReadySeconds = set.spec?.minReadySeconds ?? 0;
-    if (minReadySeconds > 0 && counts.ready === set.spec?.replicas && available !== counts.ready)
-      this.queue.addAfter(key, minReadySeconds * 1_000_000);
+    if (available === counts.ready) return error;
+    if (this.context.self.release.has('ExactReplicaSetAvailability'))
+      this.queue.addAfter(
+        key,
+        untilAvailableUs(this.pods.of(set.metadata.uid!).values(), minReadySeconds, this.context.nowUs),
+      );
+    else if (counts.ready === set.spec?.replicas) this.queue.addAfter(key, minReadySeconds * 1_000_000);
     return error;
   }
 

@@ -1,4 +1,5 @@
 import type { StatefulSetStatus } from 'kubernetes-types/apps/v1.d.ts';
+import type { ControllerContext } from '../context.ts';
 import type { Revisions } from '../history/history.ts';
 import { isPodAvailable, isPodReady, isPodTerminating, type PodObject } from '../pod-state.ts';
 import { revisionOfPod, type StatefulSetObject } from './identity.ts';
@@ -23,7 +24,7 @@ export function statusOf(
   pods: readonly PodObject[],
   { current, outdated }: Moment,
   revisions: Revisions,
-  nowUs: number,
+  { nowUs, self }: ControllerContext,
 ): StatefulSetStatus {
   const created = pods.filter((pod) => (pod.status?.phase ?? '') !== '');
   const ready = created.filter(isRunningAndReady);
@@ -43,7 +44,7 @@ export function statusOf(
   };
   const replicas = set.spec!.replicas ?? 1;
   const complete =
-    set.spec!.updateStrategy?.type === 'RollingUpdate' &&
+    (set.spec!.updateStrategy?.type === 'RollingUpdate' || self.release.has('CompletesOnDeleteUpdates')) &&
     status.updatedReplicas === replicas &&
     status.readyReplicas === replicas &&
     status.replicas === replicas;

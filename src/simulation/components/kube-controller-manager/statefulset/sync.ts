@@ -10,7 +10,7 @@ import type { SyncResult } from '../context.ts';
 import { textOf } from '../failures.ts';
 import type { Revisions } from '../history/history.ts';
 import { templateOf } from '../history/revision.ts';
-import type { PodObject } from '../pod-state.ts';
+import { type PodObject, untilAvailableUs } from '../pod-state.ts';
 import { isStale, ownersToSet } from './claim-owners.ts';
 import {
   type ClaimObject,
@@ -92,18 +92,19 @@ function* update(
       steps.map((step) => (step.kind === 'delete' ? `-${step.pod.metadata.name}` : `+${step.ordinal}`)).join(' '),
     );
   const outdated = steps.filter((step) => step.kind === 'delete' && step.reason === 'update').length;
-  const status = statusOf(set, pods, { current, outdated }, revisions, controller.context.nowUs);
+  const status = statusOf(set, pods, { current, outdated }, revisions, controller.context);
   if (!deepEqual(set.status, status)) {
     const reply = yield* controller.door.updateStatus({ ...set, status });
     if (isFailure(reply) && !isNotFound(reply)) return textOf(reply);
   }
   const error = errors.find((one) => one !== undefined);
   const { minReadySeconds = 0, replicas } = set.spec!;
-  // This requeue, usually slightly early, replaces the one scheduled for the pod's readiness. The next pod can
-  // therefore take up to twice minReadySeconds, as in v1.32. Source: stateful_set.go, syncStatefulSet;
-  // kubernetes/kubernetes issue 119352.
-  if (error === undefined && minReadySeconds > 0 && (status.availableReplicas ?? 0) !== replicas)
-    controller.queue.addAfter(key, minReadySeconds * 1_000_000);
+  const { nowUs, self } = controller.context;
+  if (error !== undefined || minReadySeconds === 0 || (status.availableReplicas ?? 0) === replicas) return error;
+  // Before v1.35, this requeue is usually slightly early, and replaces the one for the pod's readiness. The next pod
+  // can then take up to twice minReadySeconds. Source: stateful_set.go, syncStatefulSet; kubernetes#119352.
+  const exactUs = self.release.has('ExactStatefulSetAvailability') && untilAvailableUs(pods, minReadySeconds, nowUs);
+  controller.queue.addAfter(key, exactUs || minReadySeconds * 1_000_000);
   return error;
 }
 
@@ -148,7 +149,7 @@ function* createPod(
   if (isFailure(reply) && isAlreadyExists(reply)) return error;
   const unowned = reply === undefined || isFailure(reply) ? undefined : yield* fixClaimOwners(controller, set, reply);
   if (unowned !== undefined) return unowned;
-  tell(controller, set, pod.metadata.name!, 'create', error);
+  tell(controller, set, pod.metadata.name!, 'Create', error);
   if (error === undefined)
     controller.context.why('statefulset.created-pod', `pods/${objectKey(pod)}`, {
       pod: pod.metadata.name!,
@@ -171,21 +172,23 @@ function* deletePod(
   });
   const reply = yield* controller.podClient.delete(namespace!, name!);
   const error = isFailure(reply) && !isNotFound(reply) ? textOf(reply) : undefined;
-  tell(controller, set, name!, 'delete', error);
+  tell(controller, set, name!, 'Delete', error);
   return error;
 }
+
+const worded = ({ context }: StatefulSetController, verb: string): string =>
+  context.self.release.has('CapitalizedStatefulSetEvents') ? verb : verb.toLowerCase();
 
 function tell(
   controller: StatefulSetController,
   set: StatefulSetObject,
   pod: string,
-  verb: 'create' | 'delete',
+  verb: 'Create' | 'Delete',
   error: string | undefined,
 ): void {
-  const noun = verb === 'create' ? 'Create' : 'Delete';
-  const about = `${verb} Pod ${pod} in StatefulSet ${set.metadata.name}`;
-  if (error === undefined) controller.recorder.event(set, 'Normal', `Successful${noun}`, `${about} successful`);
-  else controller.recorder.event(set, 'Warning', `Failed${noun}`, `${about} failed error: ${error}`);
+  const about = `${worded(controller, verb)} Pod ${pod} in StatefulSet ${set.metadata.name}`;
+  if (error === undefined) controller.recorder.event(set, 'Normal', `Successful${verb}`, `${about} successful`);
+  else controller.recorder.event(set, 'Warning', `Failed${verb}`, `${about} failed error: ${error}`);
 }
 
 /** Source: stateful_pod_control.go, UpdatePodClaimForRetentionPolicy. */
@@ -216,7 +219,7 @@ function* createClaims(
     const { namespace, name } = wanted.metadata;
     if (controller.claims.get(namespace!, name!)) continue;
     const reply = yield* controller.context.client.resource(persistentVolumeClaims).create(wanted);
-    const about = `create Claim ${name} Pod ${set.metadata.name}-${ordinal} in StatefulSet ${set.metadata.name}`;
+    const about = `${worded(controller, 'Create')} Claim ${name} Pod ${set.metadata.name}-${ordinal} in StatefulSet ${set.metadata.name}`;
     if (!isFailure(reply)) controller.recorder.event(set, 'Normal', 'SuccessfulCreate', `${about} success`);
     else if (!isAlreadyExists(reply)) {
       controller.recorder.event(set, 'Warning', 'FailedCreate', `${about} failed error: ${textOf(reply)}`);

@@ -7,10 +7,6 @@ import { hintForOwnClaim } from './volume-claims.ts';
 
 const NAME = 'VolumeRestrictions';
 const DISK_TAKEN = unschedulable(NAME, 'node(s) had no available disk');
-const CLAIM_TAKEN = unschedulable(
-  NAME,
-  'node has pod using PersistentVolumeClaim with the same name and ReadWriteOncePod access mode',
-);
 
 /** The PreFilter state: the pod's ReadWriteOncePod claims, and how many of them are already in use. */
 class ClaimState {
@@ -37,6 +33,12 @@ class ClaimState {
  */
 export function volumeRestrictions(handle: Handle): AnyPlugin {
   const key = handle.stateKey<ClaimState>(`PreFilter${NAME}`);
+  const claimTaken = unschedulable(
+    NAME,
+    handle.release.has('RewordedReadWriteOncePod')
+      ? 'node(s) unavailable due to PersistentVolumeClaim with ReadWriteOncePod access mode already in-use by another pod'
+      : 'node has pod using PersistentVolumeClaim with the same name and ReadWriteOncePod access mode',
+  );
   return {
     name: NAME,
     events: () => [
@@ -74,7 +76,7 @@ export function volumeRestrictions(handle: Handle): AnyPlugin {
         )
           return DISK_TAKEN;
       }
-      return state.read(key)!.conflicts > 0 ? CLAIM_TAKEN : null;
+      return state.read(key)!.conflicts > 0 ? claimTaken : null;
     },
   };
 }

@@ -29,7 +29,9 @@ export const groupResourceOf = (mapping: Mapping): string =>
 
 /** Resolves a resource name from the command line, or fails with kubectl's error if the server has none. */
 export function* mappingOf(session: Session, name: string): Process<Mapping> {
-  return (yield* findMapping(session, name)) ?? fail(`the server doesn't have a resource type "${name.split('.')[0]}"`);
+  const [resource, ...group] = name.split('.');
+  const where = group.length > 0 && session.release.has('NamesMissingGroup') ? ` in group "${group.join('.')}"` : '';
+  return (yield* findMapping(session, name)) ?? fail(`the server doesn't have a resource type "${resource}"${where}`);
 }
 
 /** Resolves a name qualified with a non-preferred version to the preferred one, as kubectl's mapper does. */

@@ -1,5 +1,7 @@
 import { apiVersionOf } from '../../../apimachinery/group.ts';
 import type { KubeObject } from '../../../apimachinery/meta.ts';
+import { applyMergePatch } from '../../../apimachinery/patch/merge-patch.ts';
+import { applyStrategicMergePatch } from '../../../apimachinery/patch/strategic.ts';
 import { createThreeWayJsonMergePatch, createThreeWayMergePatch } from '../../../apimachinery/patch/three-way.ts';
 import type { ApiQuery } from '../../../apimachinery/request.ts';
 import { isNotFound, isStatusFailure, type Status } from '../../../apimachinery/status.ts';
@@ -121,9 +123,11 @@ function* clientSideApply(session: Session, flags: Flags, manifest: ManifestObje
       status: live,
       context: `error when retrieving current configuration of:\n${infoText(manifest)}\nfrom server for: "${source}": `,
     };
-  if (dryRunOf(flags) !== 'client') warnUnmanaged(session, manifest, live as KubeObject);
+  if (dryRunOf(flags) === 'client' && !session.release.has('DryRunApplyMerges'))
+    return void printChange(session, flags, mapping, live as KubeObject, 'configured');
+  warnUnmanaged(session, manifest, live as KubeObject);
   const patch = patchFor(manifest, live as KubeObject);
-  if (Object.keys(patch).length === 0 && dryRunOf(flags) !== 'client') {
+  if (Object.keys(patch).length === 0) {
     printChange(session, flags, mapping, live as KubeObject, 'unchanged');
     return undefined;
   }
@@ -185,8 +189,12 @@ function* patchOne(
 ): Process<Failure | undefined> {
   const { mapping, namespace, name, source } = manifest;
   if (dryRunOf(flags) === 'client') {
-    printChange(session, flags, mapping, live, 'configured');
-    return undefined;
+    const merged = isBuiltIn(mapping)
+      ? applyStrategicMergePatch(live, patch, mapping.kind)
+      : applyMergePatch(live, patch);
+    return isStatusFailure(merged)
+      ? { status: merged }
+      : void printChange(session, flags, mapping, merged, 'configured');
   }
   const contentType = isBuiltIn(mapping) ? 'application/strategic-merge-patch+json' : 'application/merge-patch+json';
   const query = changeQuery(flags, 'kubectl-client-side-apply');

@@ -1,8 +1,8 @@
 import { bool, duration, text } from '../arguments/flags.ts';
 import type { Command } from '../command.ts';
 import { fail } from '../errors.ts';
-import { interact } from '../interact.ts';
-import { allContainers, defaultContainer, podFor } from '../pod-target.ts';
+import { announceAttach, interact } from '../interact.ts';
+import { containerError, defaultContainer, podFor } from '../pod-target.ts';
 
 /** Source: kubectl cmd/attach/attach.go. */
 export const attach: Command = {
@@ -23,10 +23,10 @@ export const attach: Command = {
     if (phase === 'Succeeded' || phase === 'Failed')
       fail(`cannot attach a container in a completed pod; current phase is ${phase}`);
     const wanted = flags.text('container');
-    if (wanted !== '' && !allContainers(pod).includes(wanted))
-      fail(`cannot attach to the container: container ${wanted} not found in pod ${pod.metadata.name}`);
+    const error = containerError(session, pod, wanted, `container ${wanted} not found in pod ${pod.metadata.name}`);
+    if (error) fail(`cannot attach to the container: ${error}`);
     const container = wanted || defaultContainer(session, pod, flags.bool('quiet'));
-    if (!flags.bool('quiet')) session.err("If you don't see a command prompt, try pressing enter.\n");
+    if (!flags.bool('quiet')) announceAttach(session);
     yield* interact(session, {
       subresource: 'attach',
       name: pod.metadata.name!,

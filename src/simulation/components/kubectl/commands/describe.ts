@@ -44,7 +44,7 @@ export const describe: Command = {
 };
 
 function* describeOne(session: Session, info: Info, flags: Invocation['flags']): Process<string> {
-  const lines = new Lines();
+  const lines = new Lines(session.release);
   const typed = { ...info.object, apiVersion: apiVersionOf(info.mapping), kind: info.mapping.kind };
   yield* describerOf(info.mapping)(session, typed, lines, { showEvents: flags.bool('show-events') });
   return alignTabs(lines.text, describeTabs);

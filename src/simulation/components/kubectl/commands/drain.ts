@@ -71,10 +71,10 @@ type DrainVerdict = { readonly evict: boolean; readonly warning?: string; readon
 const DAEMON_ERROR = 'cannot delete DaemonSet-managed Pods (use --ignore-daemonsets to ignore)';
 const DAEMON_WARNING = 'ignoring DaemonSet-managed Pods';
 const LOCAL_ERROR = 'cannot delete Pods with local storage (use --delete-emptydir-data to override)';
-const UNMANAGED_ERROR = 'cannot delete cannot delete Pods that declare no controller (use --force to override)';
+const UNMANAGED_ERROR = 'cannot delete Pods that declare no controller (use --force to override)';
 const UNMANAGED_WARNING = 'deleting Pods that declare no controller';
 
-function verdictOf(pod: KubeObject, flags: Flags): DrainVerdict {
+function verdictOf({ release }: Session, pod: KubeObject, flags: Flags): DrainVerdict {
   if (pod.metadata.annotations?.['kubernetes.io/config.mirror'] !== undefined) return { evict: false };
   const owner = controllerOf(pod);
   const ended = pod.status?.phase === 'Succeeded' || pod.status?.phase === 'Failed';
@@ -85,8 +85,9 @@ function verdictOf(pod: KubeObject, flags: Flags): DrainVerdict {
   const local = ((pod.spec.volumes ?? []) as readonly { emptyDir?: object }[]).some((volume) => volume.emptyDir);
   const mayDropData = flags.bool('delete-emptydir-data') || flags.bool('delete-local-data');
   if (local && !mayDropData && !ended) return { evict: false, error: LOCAL_ERROR };
+  const error = release.has('DrainSaysCannotDeleteOnce') ? UNMANAGED_ERROR : `cannot delete ${UNMANAGED_ERROR}`;
   if (!owner && !ended)
-    return flags.bool('force') ? { evict: true, warning: UNMANAGED_WARNING } : { evict: false, error: UNMANAGED_ERROR };
+    return flags.bool('force') ? { evict: true, warning: UNMANAGED_WARNING } : { evict: false, error };
   return { evict: true };
 }
 
@@ -99,7 +100,7 @@ function* drainNode(session: Session, flags: Flags, node: string): Process<strin
   if (isStatusFailure(found)) return [standardText(found)];
   const judged = (found as readonly KubeObject[])
     .filter((pod) => !isOverdue(session, flags, pod))
-    .map((pod) => ({ pod, verdict: verdictOf(pod, flags) }));
+    .map((pod) => ({ pod, verdict: verdictOf(session, pod, flags) }));
   const errors = grouped(judged.flatMap(({ pod, verdict }) => (verdict.error ? [[verdict.error, pod] as const] : [])));
   if (errors.length > 0) return errors;
   const warnings = grouped(
@@ -123,7 +124,7 @@ function* tellPending(session: Session, flags: Flags, node: string, errors: read
   });
   const pending = isStatusFailure(found)
     ? []
-    : (found as readonly KubeObject[]).filter((pod) => verdictOf(pod, flags).evict);
+    : (found as readonly KubeObject[]).filter((pod) => verdictOf(session, pod, flags).evict);
   if (pending.length === 0) return;
   session.err(`There are pending pods in node "${node}" when an error occurred: ${aggregate(errors)}\n`);
   for (const { metadata } of pending) session.err(`pod/${metadata.name}\n`);

@@ -1,7 +1,7 @@
 import { bool, duration, fileFlags, text } from '../arguments/flags.ts';
 import type { Command } from '../command.ts';
 import { fail } from '../errors.ts';
-import { defaultContainer, podFor } from '../pod-target.ts';
+import { containerError, defaultContainer, podFor } from '../pod-target.ts';
 import { interact } from '../interact.ts';
 
 /** Runs a command in a container. Source: kubectl cmd/exec/exec.go. */
@@ -18,7 +18,7 @@ export const exec: Command = {
   ],
   *run(session, { args, dashed, flags, path }) {
     if (args.length === 0) fail('pod, type/name or --filename must be specified');
-    if (args.length > 1 && dashed === undefined)
+    if (args.length > 1 && (dashed === undefined || session.release.has('ExecRefusesExtraArguments')))
       fail(
         `exec [POD] [COMMAND] is not supported anymore. Use exec [POD] -- [COMMAND] instead\nSee '${path} -h' for help and examples`,
       );
@@ -28,6 +28,8 @@ export const exec: Command = {
     const { status } = pod;
     if (status?.phase === 'Succeeded' || status?.phase === 'Failed')
       fail(`cannot exec into a container in a completed pod; current phase is ${status.phase}`);
+    const error = containerError(session, pod, flags.text('container'));
+    if (error) fail(error);
     const container = flags.text('container') || defaultContainer(session, pod, flags.bool('quiet'));
     yield* interact(session, {
       subresource: 'exec',

@@ -81,7 +81,9 @@ function* changeOne(
   const word =
     what === 'annotations'
       ? 'annotated'
-      : wordFor(info.object, recorded(session, merged(info.object, changes, what)), flags.bool('overwrite'));
+      : session.release.has('LabelSaysModified')
+        ? exactWord(Object.values(difference(changes, present)))
+        : wordFor(info.object, recorded(session, merged(info.object, changes, what)), flags.bool('overwrite'));
   if (dryRunOf(flags) === 'client' || flags.bool('local')) {
     printChange(session, flags, info.mapping, merged(info.object, changes, what), word);
     return [];
@@ -135,13 +137,18 @@ function difference(changes: Changes, present: Readonly<Record<string, string>>)
 }
 
 /**
- * kubectl reports "unlabeled" whenever the change makes the object shorter. Source: kubectl cmd/label/label.go,
+ * Before v1.36, kubectl reports "unlabeled" whenever the change makes the object shorter. Source: kubectl cmd/label/label.go,
  * updateDataChangeMsg.
  */
 function wordFor(before: KubeObject, after: KubeObject, overwrite: boolean): string {
   const [old, now] = [before, after].map(({ metadata: { labels, annotations } }) => goJson({ labels, annotations }));
   if (old === now) return 'not labeled';
   return !overwrite && now.length < old.length ? 'unlabeled' : 'labeled';
+}
+
+function exactWord(values: readonly (string | null)[]): string {
+  if (!values.includes(null)) return values.length > 0 ? 'labeled' : 'not labeled';
+  return values.every((value) => value === null) ? 'unlabeled' : 'modified';
 }
 
 function merged(object: KubeObject, changes: Changes, what: What): KubeObject {

@@ -4,11 +4,12 @@ import type { LogLine } from '../../../contracts/kubelet.ts';
 import type { Process } from '../../../engine/index.ts';
 import { builtIn } from '../arguments/mapping.ts';
 import type { Flags } from '../arguments/parse.ts';
-import { failWith } from '../errors.ts';
+import { fail, failWith } from '../errors.ts';
 import { placeOf, type Session } from '../session.ts';
 import { type LogAnswer, LogText } from './log-text.ts';
 
 const FOLLOW_US = 250_000;
+const RETRY_US = 1_000_000;
 /** The default of `--tail` with a selector. */
 const SELECTOR_TAIL = 10;
 
@@ -77,7 +78,7 @@ export class LogReader {
     return flags.text('since-time') === '' ? {} : { sinceTime: flags.text('since-time') };
   }
 
-  private *read(tailLines: number): Process<readonly LogLine[]> {
+  private *read(tailLines: number, waitedUs = 0): Process<readonly LogLine[]> {
     const { flags, container, pod } = this;
     const reply = yield* this.session.send<LogAnswer & KubeObject>({
       ...placeOf(builtIn('', 'pods'), pod.metadata.namespace!),
@@ -91,6 +92,12 @@ export class LogReader {
         ...this.since(),
       },
     });
-    return isStatusFailure(reply) ? failWith(reply) : (reply as LogAnswer).lines;
+    if (!isStatusFailure(reply)) return (reply as LogAnswer).lines;
+    const retries = flags.bool('follow') && this.readUs === undefined && this.session.release.has('FollowWaitsForLog');
+    if (!retries) return failWith(reply);
+    this.session.err(`${reply.message}\n`);
+    yield RETRY_US;
+    if (waitedUs + RETRY_US >= flags.durationUs('pod-running-timeout')) fail('context deadline exceeded');
+    return yield* this.read(tailLines, waitedUs + RETRY_US);
   }
 }

@@ -9,6 +9,7 @@ import type { Flags } from '../arguments/parse.ts';
 import type { Command, Invocation } from '../command.ts';
 import { fail, failWith, usage } from '../errors.ts';
 import { selectorFromLabelSelector } from '../../../apimachinery/labels.ts';
+import { containerError, defaultContainer } from '../pod-target.ts';
 import type { Session } from '../session.ts';
 import { followLogs, LogReader } from './log-reader.ts';
 
@@ -112,20 +113,11 @@ function* ownPods(session: Session, mapping: Mapping, owner: KubeObject, all: bo
   return pods.slice(0, 1);
 }
 
-const DEFAULT_CONTAINER = 'kubectl.kubernetes.io/default-container';
-
-function containersOf(session: Session, flags: Flags, { metadata, spec }: KubeObject, wanted: string): string[] {
+function containersOf(session: Session, flags: Flags, pod: KubeObject, wanted: string): string[] {
+  const { spec } = pod;
   const names = (spec.containers as readonly { name: string }[]).map(({ name }) => name);
   if (flags.bool('all-containers'))
     return [...((spec.initContainers ?? []) as readonly { name: string }[]).map(({ name }) => name), ...names];
-  const inits = ((spec.initContainers ?? []) as readonly { name: string }[]).map(({ name }) => name);
-  const ephemeral = ((spec.ephemeralContainers ?? []) as readonly { name: string }[]).map(({ name }) => name);
-  const all = [...names, ...inits, ...ephemeral];
-  const listed = [...names, ...ephemeral.map((name) => `${name} (ephem)`), ...inits.map((name) => `${name} (init)`)];
-  if (wanted !== '' && !all.includes(wanted)) fail(`container ${wanted} is not valid for pod ${metadata.name}`);
-  if (wanted !== '') return [wanted];
-  const chosen = metadata.annotations?.[DEFAULT_CONTAINER] ?? names[0];
-  if (listed.length > 1 && metadata.annotations?.[DEFAULT_CONTAINER] === undefined)
-    session.err(`Defaulted container "${chosen}" out of: ${listed.join(', ')}\n`);
-  return [chosen];
+  const error = containerError(session, pod, wanted, `container ${wanted} is not valid for pod ${pod.metadata.name}`);
+  return error ? fail(error) : [wanted || defaultContainer(session, pod)];
 }

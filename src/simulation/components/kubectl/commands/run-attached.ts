@@ -6,7 +6,7 @@ import { builtIn } from '../arguments/mapping.ts';
 import type { Flags } from '../arguments/parse.ts';
 import { changeQuery } from '../change.ts';
 import { fail, failWith, KubectlError } from '../errors.ts';
-import { interact } from '../interact.ts';
+import { announceAttach, interact } from '../interact.ts';
 import { placeOf, type Session } from '../session.ts';
 import { waitForDeletion } from '../wait-for-deletion.ts';
 import { deletedFrom } from '../change.ts';
@@ -67,7 +67,7 @@ function* sitBy(session: Session, flags: Flags, pod: KubeObject): Process<void> 
   const container = (pod.spec.containers as readonly { name: string }[])[0].name;
   if (ended(now as KubeObject)) yield* printLog(session, name, container);
   else {
-    if (!flags.bool('quiet')) session.err("If you don't see a command prompt, try pressing enter.\n");
+    if (!flags.bool('quiet')) announceAttach(session);
     yield* interact(session, {
       subresource: 'attach',
       name,

@@ -4,6 +4,7 @@ import type { KubeObject } from '../../../apimachinery/meta.ts';
 import { applyJsonPatch } from '../../../apimachinery/patch/json-patch.ts';
 import { applyStrategicMergePatch } from '../../../apimachinery/patch/strategic.ts';
 import { isStatusFailure, type Status } from '../../../apimachinery/status.ts';
+import { refuses } from '../../../contracts/leniency.ts';
 import type { Process } from '../../../engine/index.ts';
 import { kindSchema } from '../../../kinds/schema/structure.ts';
 import { bool, changeFlags, duration, int, required, text, texts } from '../arguments/flags.ts';
@@ -57,37 +58,40 @@ export const run: Command = {
   ],
   *run(session, invocation) {
     const { args, flags, path } = invocation;
-    if (args.length === 0) usage('NAME is required for run', path);
+    const isRewritten = session.release.has('RewrittenRun');
+    const refuse = (text: string, values = ''): never =>
+      isRewritten ? fail(text + (values && `, valid values are: ${values}`)) : usage(text, path);
+    if (args.length === 0) refuse('NAME is required for run');
     if (flags.text('image') === '') fail(`--image is required`);
     if (!REFERENCE.test(flags.text('image')))
-      fail(`Invalid image name "${flags.text('image')}": invalid reference format`);
-    checkAttachment(flags, path);
+      fail(`${isRewritten ? 'invalid' : 'Invalid'} image name "${flags.text('image')}": invalid reference format`);
+    if (flags.bool('tty') && !flags.bool('stdin') && refuses(session.leniency, 9))
+      refuse('-i/--stdin is required for containers with -t/--tty=true');
+    if (flags.bool('rm') && !attached(flags)) refuse('--rm should only be used for attached containers');
+    if (attached(flags) && dryRunOf(flags) !== 'none')
+      refuse("--dry-run=[server|client] can't be used with attached containers options (--attach, --stdin, or --tty)");
     if (!restartPolicies.includes(flags.text('restart')))
-      usage(`invalid restart policy: ${flags.text('restart')}`, path);
-    if (flags.bool('expose') && flags.text('port') === '') usage('--port must be set when exposing a service', path);
-    if (!['', 'Always', 'IfNotPresent', 'Never'].includes(flags.text('image-pull-policy')))
-      usage(`invalid image pull policy: ${flags.text('image-pull-policy')}`, path);
+      refuse(`invalid restart policy: ${flags.text('restart')}`, restartPolicies.join(', '));
+    if (flags.bool('expose') && flags.text('port') === '') refuse('--port must be set when exposing a service');
+    if (!['', ...pullPolicies].includes(flags.text('image-pull-policy')))
+      refuse(`invalid image pull policy: ${flags.text('image-pull-policy')}`, pullPolicies.join(', '));
     if (!/^[+-]?\d*$/.test(flags.text('port')))
-      fail(`strconv.Atoi: parsing ${quote(flags.text('port'))}: invalid syntax`);
+      fail(
+        isRewritten ? '--port must be a number' : `strconv.Atoi: parsing ${quote(flags.text('port'))}: invalid syntax`,
+      );
     const pod = podOf(session, invocation, args[0]);
-    if (flags.bool('expose')) yield* exposePod(session, flags, args[0]);
+    const exposesLast = isRewritten && !attached(flags);
+    if (flags.bool('expose') && !exposesLast) yield* exposePod(session, flags, args[0]);
     if (attached(flags)) return yield* runAttached(session, flags, pod);
     yield* createObject(session, flags, builtIn('', 'pods'), pod, 'kubectl-run', { remembersDryRuns: false });
+    if (flags.bool('expose') && exposesLast) yield* exposePod(session, flags, args[0]);
   },
 };
 
 const restartPolicies = ['Always', 'OnFailure', 'Never'];
+const pullPolicies = ['Always', 'IfNotPresent', 'Never'];
 
 const attached = (flags: Flags): boolean => flags.bool('attach') || flags.bool('stdin') || flags.bool('tty');
-
-function checkAttachment(flags: Flags, path: string): void {
-  if (flags.bool('rm') && !attached(flags)) usage('--rm should only be used for attached containers', path);
-  if (attached(flags) && dryRunOf(flags) !== 'none')
-    usage(
-      "--dry-run=[server|client] can't be used with attached containers options (--attach, --stdin, or --tty)",
-      path,
-    );
-}
 
 function podOf(session: Session, { args, dashed, flags }: Invocation, name: string): KubeObject {
   const words = [...args.slice(1), ...(dashed ?? [])];

@@ -28,7 +28,7 @@ export const scale: Command = {
     if (flags.int('replicas') < 0)
       fail('The --replicas=COUNT flag is required, and COUNT must be greater than or equal to 0');
     const { infos, failures } = yield* readInfos(session, yield* targetsOf(session, args, flags, { allowAll: false }));
-    if (infos.length === 0)
+    if (infos.length === 0 && (failures.length === 0 || !session.release.has('ScaleReportsNotFound')))
       fail(
         `no objects passed to scale${failures.map((failure) => ` ${failure.status ? (failure.status.message ?? standardText(failure.status)) : failure.text}`).join('')}`,
       );

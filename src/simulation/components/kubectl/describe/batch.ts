@@ -53,6 +53,7 @@ export const describeCronJob: Describer = function* (session, object, lines, { s
   lines.line(`Schedule:\t${spec.schedule}`);
   lines.line(`Concurrency Policy:\t${spec.concurrencyPolicy}`);
   lines.line(`Suspend:\t${spec.suspend === undefined ? '<unset>' : spec.suspend ? 'True' : 'False'}`);
+  if (lines.release.has('DescribesTimeZone')) lines.line(`Time Zone:\t${orUnset(spec.timeZone)}`);
   lines.line(`Successful Job History Limit:\t${orUnset(spec.successfulJobsHistoryLimit)}`);
   lines.line(`Failed Job History Limit:\t${orUnset(spec.failedJobsHistoryLimit)}`);
   lines.line(

@@ -52,14 +52,12 @@ class Inner {
     if (status) this.field('Image ID', status.imageID ?? '');
     const ports = (container.ports ?? []) as Data[];
     const plural = ports.length > 1 ? 's' : '';
-    this.field(
-      `Port${plural}`,
-      ports.map((port) => `${port.containerPort}/${port.protocol ?? 'TCP'}`).join(', ') || '<none>',
-    );
-    this.field(
-      `Host Port${plural}`,
-      ports.map((port) => `${port.hostPort ?? 0}/${port.protocol ?? 'TCP'}`).join(', ') || '<none>',
-    );
+    const nameOf = ({ name }: Data): string =>
+      name && this.lines.release.has('DescribesPortNames') ? ` (${name})` : '';
+    const listed = (field: string): string =>
+      ports.map((port) => `${port[field] ?? 0}/${port.protocol ?? 'TCP'}${nameOf(port)}`).join(', ') || '<none>';
+    this.field(`Port${plural}`, listed('containerPort'));
+    this.field(`Host Port${plural}`, listed('hostPort'));
   }
 
   private field(name: string, value: string): void {
@@ -131,7 +129,7 @@ class Inner {
       ['Readiness', container.readinessProbe],
       ['Startup', container.startupProbe],
     ] as const) {
-      if (probe) this.field(name, probeText(probe as Data));
+      if (probe) this.field(name, probeText(probe as Data, this.lines.release.has('DescribesProbeThresholds')));
     }
   }
 

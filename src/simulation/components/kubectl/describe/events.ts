@@ -17,6 +17,7 @@ interface EventFields {
   readonly type?: string;
   readonly reason?: string;
   readonly message?: string;
+  readonly involvedObject?: { readonly fieldPath?: string };
 }
 
 /**
@@ -54,12 +55,14 @@ function printEvents(events: readonly KubeObject[], nowUs: number, lines: Lines)
   // events.k8s.io Events have no lastTimestamp, so they sort first.
   const stamp = (event: KubeObject): number => timeToUs((event as unknown as EventFields).lastTimestamp) ?? 0;
   const sorted = [...events].sort((a, b) => stamp(a) - stamp(b));
-  for (const event of sorted) lines.at(1, eventLine(event as unknown as EventFields, nowUs));
+  for (const event of sorted) lines.at(1, eventLine(event as unknown as EventFields, nowUs, lines));
 }
 
-function eventLine(event: EventFields, nowUs: number): string {
+function eventLine(event: EventFields, nowUs: number, { release }: Lines): string {
   const from = event.source?.component ? event.source.component : (event.reportingComponent ?? '');
-  return [event.type, event.reason, ageText(event, nowUs), from, (event.message ?? '').trim()].join('\t');
+  const about = release.has('UnnamedContainerEvents') && event.involvedObject?.fieldPath;
+  const message = (about ? `${about}: ` : '') + (event.message ?? '').trim();
+  return [event.type, event.reason, ageText(event, nowUs), from, message].join('\t');
 }
 
 const since = (time: string | null | undefined, nowUs: number): string =>

@@ -18,7 +18,7 @@ export const describeGeneric: Describer = function* (session, object, lines, { s
 };
 
 function printField(field: string, value: unknown, level: number, lines: Lines): void {
-  const title = smartLabel(field);
+  const title = smartLabel(field, lines.release.has('JoinsAcronyms'));
   if (Array.isArray(value)) return printList(title, value, level, lines);
   if (value !== null && typeof value === 'object') {
     lines.at(level, `${title}:`);
@@ -38,12 +38,15 @@ function printList(title: string, list: readonly unknown[], level: number, lines
 const acronyms = ['API', 'URL', 'UID', 'OSB', 'GUID'];
 
 /** 'resourceVersion' to 'Resource Version'. Source: kubectl describe, smartLabelFor. */
-function smartLabel(field: string): string {
+function smartLabel(field: string, joinsAcronyms: boolean): string {
   if (/[^\p{L}-]/u.test(field)) return field;
   const words = field.split(/(?<=[a-z])(?=[A-Z-])|(?<=[A-Z])(?=[A-Z][a-z]|-)|(?<=-)(?=[^-])/);
-  return words
+  const label = words
     .map((word) =>
       acronyms.includes(word.toUpperCase()) ? word.toUpperCase() : word.charAt(0).toUpperCase() + word.slice(1),
     )
     .join(' ');
+  return joinsAcronyms
+    ? label.replace(/\b([A-Z]{2,}) (?=[A-Z])/g, (all, word: string) => (field.includes(word) ? word : all))
+    : label;
 }

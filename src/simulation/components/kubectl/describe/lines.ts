@@ -1,9 +1,15 @@
 import { compareStrings } from '../../../apimachinery/equality.ts';
 import type { KubeObject } from '../../../apimachinery/meta.ts';
+import type { Release } from '../../../versions/index.ts';
 
 /** Collects a description: tab-separated cells, two spaces per level. Source: kubectl describe, PrefixWriter. */
 export class Lines {
   text = '';
+  readonly release: Release;
+
+  constructor(release: Release) {
+    this.release = release;
+  }
 
   /** One line; `level` indents it. */
   at(level: number, line: string): void {

@@ -106,12 +106,12 @@ const infoFields = [
   ['Architecture', 'architecture'],
   ['Container Runtime Version', 'containerRuntimeVersion'],
   ['Kubelet Version', 'kubeletVersion'],
-  ['Kube-Proxy Version', 'kubeProxyVersion'],
 ] as const;
 
 function systemInfo(info: Readonly<Record<string, string>>, lines: Lines): void {
   lines.line('System Info:');
   for (const [title, field] of infoFields) lines.at(1, `${title}:\t${info[field] ?? ''}`);
+  if (!lines.release.has('OmitsKubeProxyVersion')) lines.at(1, `Kube-Proxy Version:\t${info.kubeProxyVersion ?? ''}`);
 }
 
 function* pods(session: Session, node: KubeObject, lines: Lines): Process<void> {

@@ -1,8 +1,9 @@
 type Data = Readonly<Record<string, unknown>>;
 
 /** 'http-get http://:80/ delay=0s timeout=1s period=10s #success=1 #failure=3'. Source: kubectl describe, DescribeProbe. */
-export function probeText(probe: Data): string {
-  const times = `delay=${n(probe.initialDelaySeconds)}s timeout=${n(probe.timeoutSeconds)}s period=${n(probe.periodSeconds)}s #success=${n(probe.successThreshold)} #failure=${n(probe.failureThreshold)}`;
+export function probeText(probe: Data, spellsOut: boolean): string {
+  const [success, failure] = spellsOut ? ['successThreshold', 'failureThreshold'] : ['#success', '#failure'];
+  const times = `delay=${n(probe.initialDelaySeconds)}s timeout=${n(probe.timeoutSeconds)}s period=${n(probe.periodSeconds)}s ${success}=${n(probe.successThreshold)} ${failure}=${n(probe.failureThreshold)}`;
   return `${actionText(probe)} ${times}`;
 }
 

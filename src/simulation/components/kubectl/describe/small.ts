@@ -81,12 +81,14 @@ interface Port {
   readonly protocol: string;
   readonly targetPort?: number | string;
   readonly nodePort?: number;
+  readonly appProtocol?: string;
 }
 
 function describePort(port: Port, slices: readonly KubeObject[], lines: Lines): void {
   const name = port.name || '<unset>';
   lines.line(`Port:\t${name}\t${port.port}/${port.protocol}`);
   lines.line(`TargetPort:\t${port.targetPort ?? ''}/${port.protocol}`);
+  if (port.appProtocol && lines.release.has('DescribesAppProtocol')) lines.line(`AppProtocol:\t${port.appProtocol}`);
   if (port.nodePort) lines.line(`NodePort:\t${name}\t${port.nodePort}/${port.protocol}`);
   lines.line(`Endpoints:\t${endpointsText(port, slices)}`);
 }
@@ -111,20 +113,22 @@ function endpointsText(port: Port, slices: readonly KubeObject[]): string {
 /** Source: kubectl describe, describeServiceAccount. */
 export const describeServiceAccount: Describer = function* (session, object, lines, { showEvents }) {
   identity(object, lines);
-  const secrets = yield* session.list(builtIn('', 'secrets'), object.metadata.namespace!);
+  const isBrief = session.release.has('NoSecretsColumn');
+  const secrets = isBrief ? [] : yield* session.list(builtIn('', 'secrets'), object.metadata.namespace!);
   const known = new Set(
     isStatusFailure(secrets) ? [] : (secrets as readonly KubeObject[]).map(({ metadata }) => metadata.name),
   );
   const names = (list: readonly { name: string }[] | undefined): string =>
-    (list ?? []).map(({ name }) => (known.has(name) ? name : `${name} (not found)`)).join('\n\t') || '<none>';
+    (list ?? []).map(({ name }) => (isBrief || known.has(name) ? name : `${name} (not found)`)).join('\n\t') ||
+    '<none>';
   const tokens = isStatusFailure(secrets)
     ? []
     : (secrets as readonly KubeObject[])
         .filter((secret) => isTokenOf(secret, object))
         .map(({ metadata }) => metadata.name!);
   lines.line(`Image pull secrets:\t${names(object.imagePullSecrets)}`);
-  lines.line(`Mountable secrets:\t${names(object.secrets)}`);
-  lines.line(`Tokens:\t${tokens.sort(compareStrings).join('\n\t') || '<none>'}`);
+  if (!isBrief) lines.line(`Mountable secrets:\t${names(object.secrets)}`);
+  if (!isBrief) lines.line(`Tokens:\t${tokens.sort(compareStrings).join('\n\t') || '<none>'}`);
   if (showEvents) yield* describeEvents(session, object, lines);
 };
 

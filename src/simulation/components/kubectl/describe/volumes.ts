@@ -9,24 +9,24 @@ export function describeVolumes(volumes: readonly Data[] | undefined, lines: Lin
   lines.at(level, 'Volumes:');
   for (const volume of volumes) {
     lines.raw(`${level === 0 ? '  ' : '   '}${volume.name}:\n`);
-    const text = volumeText(volume);
+    const text = volumeText(volume, false, lines.release.has('DescribesOptionalSources'));
     if (text === '') lines.at(1, '<unknown>');
     lines.raw(text);
   }
 }
 
 /** Returns a volume's type and fields, one per line. Returns '' for an unknown type. */
-export function volumeText(volume: Data, isPersistent = false): string {
+export function volumeText(volume: Data, isPersistent: boolean, showsOptional = false): string {
   const plain = plainVolumeFields(volume, isPersistent);
   if (plain) return plain.map(([label, value]) => `    ${label}\t${value}\n`).join('');
-  return volumeFields(volume)
+  return volumeFields(volume, showsOptional)
     .map(([name, value]) => `    ${name}:${String(value).startsWith('\n') ? '' : '\t'}${value}\n`)
     .join('');
 }
 
 type Field = readonly [string, unknown];
 
-function volumeFields(volume: Data): readonly Field[] {
+function volumeFields(volume: Data, showsOptional: boolean): readonly Field[] {
   if (volume.emptyDir)
     return [
       ['Type', "EmptyDir (a temporary directory that shares a pod's lifetime)"],
@@ -67,7 +67,7 @@ function volumeFields(volume: Data): readonly Field[] {
   if (volume.projected)
     return [
       ['Type', 'Projected (a volume that contains injected data from multiple sources)'],
-      ...(volume.projected.sources as Data[]).flatMap(sourceFields),
+      ...(volume.projected.sources as Data[]).flatMap((source) => sourceFields(source, showsOptional)),
     ];
   if (volume.downwardAPI)
     return [
@@ -79,23 +79,16 @@ function volumeFields(volume: Data): readonly Field[] {
   return [];
 }
 
-function sourceFields(source: Data): readonly Field[] {
+function sourceFields(source: Data, showsOptional: boolean): readonly Field[] {
+  // Before v1.33, kubectl prints the pointer's address instead of the value.
+  const optionalOf = (label: string, { optional }: Data): Field =>
+    showsOptional ? ['Optional', Boolean(optional)] : [label, optional === undefined ? '<nil>' : '0xc000123456'];
   if (source.serviceAccountToken) return [['TokenExpirationSeconds', source.serviceAccountToken.expirationSeconds]];
-  if (source.configMap)
-    return [
-      ['ConfigMapName', source.configMap.name],
-      ['ConfigMapOptional', pointer(source.configMap.optional)],
-    ];
-  if (source.secret)
-    return [
-      ['SecretName', source.secret.name],
-      ['SecretOptionalName', pointer(source.secret.optional)],
-    ];
+  const { configMap, secret } = source;
+  if (configMap) return [['ConfigMapName', configMap.name], optionalOf('ConfigMapOptional', configMap)];
+  if (secret) return [['SecretName', secret.name], optionalOf('SecretOptionalName', secret)];
   return source.downwardAPI ? [['DownwardAPI', true]] : [];
 }
-
-/** kubectl prints the pointer's address instead of the value. */
-const pointer = (optional: unknown): string => (optional === undefined ? '<nil>' : '0xc000123456');
 
 const itemText = ({ fieldRef, resourceFieldRef, path }: Data): string =>
   `\n      ${fieldRef ? fieldRef.fieldPath : resourceFieldRef?.resource} -> ${path}`;

@@ -147,6 +147,9 @@ export const describeStatefulSet: Describer = function* (session, object, lines,
   lines.line(`Selector:\t${selectorText(object)}`);
   lines.labels(0, metadata.labels);
   lines.annotations(metadata.annotations);
+  const showsPolicies = session.release.has('DescribesStatefulSetPolicies');
+  if (showsPolicies && spec.serviceName) lines.line(`Service Name:\t${spec.serviceName}`);
+  if (showsPolicies) lines.line(`Pod Management Policy:\t${spec.podManagementPolicy}`);
   lines.line(`Replicas:\t${n(spec.replicas)} desired | ${n(status.replicas)} total`);
   lines.line(`Update Strategy:\t${spec.updateStrategy?.type}`);
   const partition = spec.updateStrategy?.rollingUpdate?.partition;
@@ -154,6 +157,11 @@ export const describeStatefulSet: Describer = function* (session, object, lines,
   const maxUnavailable = spec.updateStrategy?.rollingUpdate?.maxUnavailable;
   if (maxUnavailable !== undefined && session.release.has('MaxUnavailableStatefulSet'))
     lines.at(1, `MaxUnavailable:\t${maxUnavailable}`);
+  const { whenDeleted, whenScaled } = spec.persistentVolumeClaimRetentionPolicy ?? {};
+  if (showsPolicies)
+    lines.line(
+      `Persistent Volume Claim Retention Policy:\n  WhenDeleted:\t${whenDeleted}\n  WhenScaled:\t${whenScaled}`,
+    );
   yield* podsStatus(session, object, lines);
   describePodTemplate(spec.template, lines);
   volumeClaims(spec.volumeClaimTemplates, lines);

@@ -45,7 +45,9 @@ export class ImageCollector extends KubeletComponent {
     if (freed >= wanted) this.hasFailed = false;
     else
       this.fail(
-        `Failed to garbage collect required amount of images. Attempted to free ${wanted} bytes, but only found ${freed} bytes eligible to free.`,
+        this.context.self.release.has('ExplainsFullImageDisk')
+          ? `Insufficient free disk space on the node's image filesystem (${percent}% of ${(capacity / 2 ** 30).toFixed(1)} GiB used). Failed to free sufficient space by deleting unused images (freed ${freed} bytes). Investigate disk usage, as it could be used by active images, logs, volumes, or other data.`
+          : `Failed to garbage collect required amount of images. Attempted to free ${wanted} bytes, but only found ${freed} bytes eligible to free.`,
         percent,
       );
     return freed >= wanted;

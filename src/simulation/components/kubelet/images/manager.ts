@@ -95,13 +95,12 @@ export class ImageManager extends KubeletComponent {
     field: string,
   ): string | ImageFailure {
     if (isPresent) {
-      this.context.containerEvent(
-        pod,
-        field,
-        'Normal',
-        'Pulled',
-        `Container image "${name}" already present on machine`,
-      );
+      // Differs: no image needs credentials, so every pod may use an image that is on the node.
+      const access = this.context.self.release.has('KubeletEnsureSecretPulledImages')
+        ? ' and can be accessed by the pod'
+        : '';
+      const message = `Container image "${name}" already present on machine${access}`;
+      this.context.containerEvent(pod, field, 'Normal', 'Pulled', message);
       return image;
     }
     const message = `Container image "${name}" is not present with pull policy of Never`;

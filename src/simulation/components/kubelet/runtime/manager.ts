@@ -202,14 +202,17 @@ export class RuntimeManager extends KubeletComponent {
     );
     if (isCriError(created)) return fail('CreateContainerError', created.error, created.error);
     this.attempts.record(pod, spec.name, config.attempt);
-    this.context.containerEvent(pod, field, 'Normal', 'Created', `Created container: ${spec.name}`);
+    const [wasCreated, wasStarted] = this.context.self.release.has('UnnamedContainerEvents')
+      ? ['Container created', 'Container started']
+      : [`Created container: ${spec.name}`, `Started container ${spec.name}`];
+    this.context.containerEvent(pod, field, 'Normal', 'Created', wasCreated);
     if (created.readsFiles || commandsReadToken(spec)) yield* this.volumes.fillAccount(pod);
     const started = yield* this.context.cri.call<Container>(
       { method: 'StartContainer', containerId: created.id },
       podAbout(pod),
     );
     if (isCriError(started)) return fail('RunContainerError', started.error, started.error);
-    this.context.containerEvent(pod, field, 'Normal', 'Started', `Started container ${spec.name}`);
+    this.context.containerEvent(pod, field, 'Normal', 'Started', wasStarted);
     this.context.self.why('kubelet.started-container', podAbout(pod), {
       container: spec.name,
       image: spec.image!,

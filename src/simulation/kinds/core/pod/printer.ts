@@ -118,6 +118,7 @@ function exitText(terminated: { readonly signal?: number; readonly exitCode: num
 
 function readContainers(pod: Pod, summary: PodSummary): void {
   let running = false;
+  let failure: string | undefined;
   for (const status of (pod.status?.containerStatuses ?? []).toReversed()) {
     countRestarts(status, summary);
     const { waiting, terminated, running: isRunning } = status.state ?? {};
@@ -127,9 +128,12 @@ function readContainers(pod: Pod, summary: PodSummary): void {
       running = true;
       summary.ready++;
     }
+    if (terminated?.exitCode) failure = summary.reason;
   }
   // A pod isn't Completed while one of its containers is still running.
-  if (summary.reason === 'Completed' && running) summary.reason = isPodReady(pod) ? 'Running' : 'NotReady';
+  // Differs: before v1.35, a real pod's status is Completed or NotReady even if a later container has failed.
+  if (summary.reason === 'Completed')
+    summary.reason = running && isPodReady(pod) ? 'Running' : (failure ?? (running ? 'NotReady' : 'Completed'));
 }
 
 function countRestarts(status: ContainerStatus, into: { restarts: number; lastRestart: string }): void {

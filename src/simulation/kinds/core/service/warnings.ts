@@ -6,7 +6,8 @@ import type { Release } from '../../../versions/index.ts';
  * Differs: there are no warnings for IP addresses in nonstandard notation.
  */
 export function serviceWarnings(service: Service, release?: Release): string[] {
-  const { type, clusterIP, loadBalancerIP, sessionAffinity, externalIPs, externalName } = service.spec ?? {};
+  const { type, trafficDistribution, clusterIP, loadBalancerIP, sessionAffinity, externalIPs, externalName } =
+    service.spec ?? {};
   const warnings: string[] = [];
   if (service.metadata?.annotations?.['service.kubernetes.io/topology-aware-hints'] !== undefined) {
     warnings.push(
@@ -24,5 +25,7 @@ export function serviceWarnings(service: Service, release?: Release): string[] {
     warnings.push('spec.externalIPs is deprecated and may no longer be implemented in some clusters');
   if (type !== 'ExternalName' && externalName)
     warnings.push('spec.externalName is ignored when spec.type is not "ExternalName"');
+  if (trafficDistribution === 'PreferClose' && release?.has('PreferCloseDeprecated'))
+    warnings.push('spec.trafficDistribution: "PreferClose" is deprecated; use "PreferSameZone"');
   return warnings;
 }

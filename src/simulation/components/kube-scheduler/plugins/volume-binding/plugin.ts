@@ -45,7 +45,12 @@ export function volumeBinding(handle: Handle): AnyPlugin {
       const { claims, byNode } = state.read(key)!;
       const reasons: string[] = [];
       const bound = binder.objectionToBound(claims.bound, node);
-      if (bound === NODE_CONFLICT) reasons.push(bound);
+      if (bound === NODE_CONFLICT)
+        reasons.push(
+          handle.release.has('NamesVolumeNodeAffinity')
+            ? "node(s) didn't match PersistentVolume's node affinity"
+            : bound,
+        );
       const bindings = binder.delayedBindings(claims.unboundDelayed, node);
       if (bindings === null) reasons.push(BIND_CONFLICT);
       else byNode.set(node.name, bindings);

@@ -3,19 +3,22 @@ import type { KubeObject } from '../../../../apimachinery/meta.ts';
 import { createTwoWayMergePatch } from '../../../../apimachinery/patch/three-way.ts';
 import { isStatusFailure } from '../../../../apimachinery/status.ts';
 import type { Process } from '../../../../engine/index.ts';
+import { text } from '../../arguments/flags.ts';
 import { builtIn } from '../../arguments/mapping.ts';
 import { readInfos, targetsOf } from '../../arguments/targets.ts';
 import type { Command, Invocation } from '../../command.ts';
 import { fail, failWith, failWithAll } from '../../errors.ts';
-import { interact } from '../../interact.ts';
+import { announceAttach, interact } from '../../interact.ts';
 import { placeOf, type Session } from '../../session.ts';
 import { printLog } from '../run-attached.ts';
 import { waitForCondition } from '../wait.ts';
 import { checkDebugFlags, debugContainer, debugFlags } from './options.ts';
 import { copyOf, nodePod } from './pods.ts';
 
-const DEPRECATED =
-  '--profile=legacy is deprecated and will be removed in the future. It is recommended to explicitly specify a profile, for example "--profile=general".\n';
+const deprecated = ({ release }: Session): string =>
+  release.has('DebugsWithGeneralProfile')
+    ? '--profile=legacy is deprecated and planned to be removed in v1.39. It is recommended to specify other profile, for example "--profile=general".\n'
+    : '--profile=legacy is deprecated and will be removed in the future. It is recommended to explicitly specify a profile, for example "--profile=general".\n';
 const pods = builtIn('', 'pods');
 
 /** Source: kubectl cmd/debug/debug.go. */
@@ -23,10 +26,14 @@ export const debug: Command = {
   name: 'debug',
   takesDashed: true,
   flags: debugFlags,
+  inRelease: (release) =>
+    release.has('DebugsWithGeneralProfile')
+      ? { flags: debugFlags.map((flag) => (flag.name === 'profile' ? text('profile', undefined, 'general') : flag)) }
+      : {},
   *run(session, invocation) {
     const { args, flags } = invocation;
     checkDebugFlags(invocation);
-    if (flags.text('profile') === 'legacy') session.err(DEPRECATED);
+    if (flags.text('profile') === 'legacy') session.err(deprecated(session));
     const words = args.every((word) => !word.includes('/')) ? ['pods', ...args] : args;
     const { infos, failures } = yield* readInfos(
       session,
@@ -138,7 +145,7 @@ function* attachTo(session: Session, { flags }: Invocation, pod: KubeObject, con
   const now = yield* session.get(pods, session.namespace, pod.metadata.name!);
   if (!isStatusFailure(now) && stateOf(now as KubeObject)?.terminated)
     return yield* printLog(session, pod.metadata.name!, container);
-  session.err("If you don't see a command prompt, try pressing enter.\n");
+  announceAttach(session);
   yield* interact(session, {
     subresource: 'attach',
     name: pod.metadata.name!,

@@ -47,7 +47,7 @@ export const history: Command = {
         continue;
       }
       const revisions = yield* revisionsOf(session, info);
-      session.line(revision > 0 ? printRevision(info, revisions, revision) : printHistory(info, revisions));
+      session.line(revision > 0 ? printRevision(session, info, revisions, revision) : printHistory(info, revisions));
     }
     failWithAll(failures);
   },
@@ -117,9 +117,9 @@ function printHistory(info: Info, revisions: readonly Revision[]): string {
   return `${printedKind(info.mapping)}/${info.name} \n${table}\n`;
 }
 
-function printRevision(info: Info, revisions: readonly Revision[], wanted: number): string {
+function printRevision(session: Session, info: Info, revisions: readonly Revision[], wanted: number): string {
   const revision = revisions.find(({ number }) => number === wanted) ?? fail('unable to find the specified revision');
-  const lines = new Lines();
+  const lines = new Lines(session.release);
   describePodTemplate(revision.template, lines);
   return `${printedKind(info.mapping)}/${info.name} with revision #${wanted}\n${lines.text}`.replace(/\n$/, '');
 }

@@ -31,6 +31,10 @@ export const undo: Command = {
     const { infos, failures } = yield* workloadsOf(session, invocation);
     const revision = invocation.flags.int('to-revision');
     for (const info of infos) {
+      if (info.object.metadata.annotations?.[LAST_APPLIED] !== undefined && session.release.has('UndoWarnsAboutApply'))
+        session.warn(
+          `resource ${info.mapping.resource}/${info.name} was previously managed with 'kubectl apply'. Rolling back will not update the ${LAST_APPLIED} annotation, which may cause unexpected behavior on future 'kubectl apply' operations. Consider using 'kubectl apply' with your previous configuration file instead.`,
+        );
       const word =
         info.mapping.kind === 'Deployment'
           ? yield* undoDeployment(session, invocation.flags, info, revision)
@@ -54,7 +58,7 @@ function* undoDeployment(session: Session, flags: Flags, info: Info, toRevision:
   const template = withoutHash(set.spec.template as KubeObject);
   if (deepEqual(template, withoutHash(object.spec.template as KubeObject)))
     return `skipped rollback (current template already matches revision ${toRevision || revisionOf(set)})`;
-  if (dryRunOf(flags) === 'client') return templateText(set.spec.template as KubeObject);
+  if (dryRunOf(flags) === 'client') return templateText(session, set.spec.template as KubeObject);
   const annotations = annotationsOf(object, set);
   const body = [
     { op: 'replace', path: '/spec/template', value: template },
@@ -65,8 +69,8 @@ function* undoDeployment(session: Session, flags: Flags, info: Info, toRevision:
 }
 
 /** Describes the resulting pod template, for `--dry-run=client`. */
-function templateText(template: KubeObject): string {
-  const lines = new Lines();
+function templateText(session: Session, template: KubeObject): string {
+  const lines = new Lines(session.release);
   describePodTemplate(template, lines);
   return lines.text;
 }
@@ -125,7 +129,7 @@ function* undoRevisions(session: Session, flags: Flags, info: Info, toRevision: 
     `${mapping.singular} "${name}"`,
   );
   if (dryRunOf(flags) === 'client')
-    return `will roll back to ${templateText((revision.data as KubeObject).spec.template as KubeObject)}`;
+    return `will roll back to ${templateText(session, (revision.data as KubeObject).spec.template as KubeObject)}`;
   yield* send(session, flags, info, 'application/strategic-merge-patch+json', revision.data);
   return 'rolled back';
 }
