@@ -52,6 +52,7 @@ export const features = {
   HPAGeneration: '1.37',
   HPAScaleToZero: '1.37',
   MaxUnavailableStatefulSet: '1.37',
+  PersistentVolumeClaimUnusedSinceTime: '1.37',
   PodCertificateRequest: '1.37',
   StorageVersionMigrator: '1.37',
 
@@ -100,8 +101,8 @@ export const features = {
   DeleteNamesNamespace: '1.34',
   /** `kubectl autoscale` has `--cpu` and `--memory`, and `--cpu-percent` is deprecated. */
   AutoscaleResourceFlags: '1.34',
-  /** kubectl reports an unknown command with `error:` instead of `Error:`. */
-  LowerCaseUnknownCommand: '1.34',
+  /** kubectl reports an unknown command or flag with `error:` instead of `Error:`. */
+  LowerCaseUsageErrors: '1.34',
 
   /** kubectl has `-o kyaml`. */
   KYAML: '1.35',
@@ -156,6 +157,7 @@ export const features = {
   /** A StatefulSet's `serviceName` must be a DNS label. A real v1.33 checks that too. */
   ValidatesServiceName: '1.34',
   HPATargetNeedsGroup: '1.34',
+  MissingScaleNamesWorkload: '1.33',
   RewordedLabelErrors: '1.35',
   RewordedClassErrors: '1.36',
   RewordedRoleErrors: '1.37',

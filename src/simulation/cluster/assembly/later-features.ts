@@ -26,6 +26,7 @@ const laterChanges: readonly Feature[] = [
   'HPAActsAtOnce',
   'HPATargetNeedsGroup',
   'NamesVolumeNodeAffinity',
+  'PersistentVolumeClaimUnusedSinceTime',
   'RewordedReadWriteOncePod',
   'TaintsInSamePass',
   'UnnamedContainerEvents',

@@ -55,7 +55,10 @@ export function* runKubectl(context: KubectlContext, argv: readonly string[], st
     return resultOf(session, 0);
   } catch (error) {
     if (!(error instanceof KubectlError)) return panicked(session, error);
-    if (error.message !== '') session.err(error.message.endsWith('\n') ? error.message : `${error.message}\n`);
+    const text = session.release.has('LowerCaseUsageErrors')
+      ? error.message.replace(/^Error:/, 'error:')
+      : error.message;
+    if (text !== '') session.err(text.endsWith('\n') ? text : `${text}\n`);
     return resultOf(session, error.exitCode);
   }
 }
@@ -210,7 +213,7 @@ function* find(argv: readonly string[], release: Release): Process<Found> {
   }
   if (argv[at] === 'help') return yield* find([...argv.slice(0, at), ...argv.slice(at + 1), '--help'], release);
   const command = named(commands, argv[at]) ?? named((yield* rareCommandsModule.load()).rareCommands, argv[at]);
-  if (!command) throw unknown(argv[at], release);
+  if (!command) throw unknown(argv[at]);
   const rest = [...argv.slice(0, at), ...argv.slice(at + 1)];
   const found: Found = {
     command: { ...command, ...command.inRelease?.(release) },
@@ -254,11 +257,10 @@ function verbIndex(argv: readonly string[]): number {
   return -1;
 }
 
-function unknown(word: string, release: Release): KubectlError {
+function unknown(word: string): KubectlError {
   const close = suggestions(word, suggestedInOrder);
   const hint = close.length === 0 ? '\n' : `\n\nDid you mean this?\n${close.map((name) => `\t${name}`).join('\n')}\n\n`;
-  const prefix = release.has('LowerCaseUnknownCommand') ? 'error' : 'Error';
-  return new KubectlError(`${prefix}: unknown command "${word}" for "kubectl"${hint}`);
+  return new KubectlError(`Error: unknown command "${word}" for "kubectl"${hint}`);
 }
 
 /** The commands in the order that kubectl registers them, which follows the groups in its help. */

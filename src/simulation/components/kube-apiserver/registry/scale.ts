@@ -69,12 +69,12 @@ export function* getScale(server: ApiServer, scope: Scope): Process<ApiResponse<
 }
 
 /**
- * For built-in workloads, the NotFound error names the scale subresource. Source: ScaleREST.Get in the deployment
+ * For built-in workloads, v1.32's NotFound error names the scale subresource. Source: ScaleREST.Get in the deployment
  * storage above and in its sibling packages.
  */
 function noScale(scope: Scope): Status {
   const { group, resource, schema } = scope.resource.kind;
-  if (schema !== undefined) return scope.notFound();
+  if (schema !== undefined || scope.release.has('MissingScaleNamesWorkload')) return scope.notFound();
   return notFound(group === '' ? 'autoscaling' : group, `${resource}/scale`, scope.name);
 }
 

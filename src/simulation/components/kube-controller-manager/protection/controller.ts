@@ -1,5 +1,6 @@
 import { type KubeObject, objectKey } from '../../../apimachinery/meta.ts';
 import { isNotFound } from '../../../apimachinery/status.ts';
+import { formatTime } from '../../../apimachinery/time.ts';
 import { isFailure, type Resource, resources, type SharedInformer, type Workqueue } from '../../../client-go/index.ts';
 import { persistentVolumeClaims, persistentVolumes } from '../../../client-go/resources.ts';
 import type { Process } from '../../../engine/index.ts';
@@ -31,14 +32,11 @@ abstract class Protection extends Controller {
     if (!object) return undefined;
     const finalizers = object.metadata.finalizers ?? [];
     const has = finalizers.includes(this.finalizer);
+    const having = (list: string[]): KubeObject => ({ ...object, metadata: { ...object.metadata, finalizers: list } });
     if (!object.metadata.deletionTimestamp)
-      return has ? undefined : yield* this.write(object, [...finalizers, this.finalizer]);
+      return has ? undefined : yield* this.write(having([...finalizers, this.finalizer]));
     if (!has) return undefined;
-    if (!this.inUse(object, key))
-      return yield* this.write(
-        object,
-        finalizers.filter((one) => one !== this.finalizer),
-      );
+    if (!this.inUse(object, key)) return yield* this.write(having(finalizers.filter((one) => one !== this.finalizer)));
     this.context.why('protection.in-use', `${this.resource.resource}/${key}`, {
       name: object.metadata.name!,
       finalizer: this.finalizer,
@@ -46,10 +44,8 @@ abstract class Protection extends Controller {
     return undefined;
   }
 
-  private *write(object: KubeObject, finalizers: string[]): Process<SyncResult> {
-    const reply = yield* this.context.client
-      .resource(this.resource)
-      .update({ ...object, metadata: { ...object.metadata, finalizers } });
+  protected *write(object: KubeObject, verb: 'update' | 'updateStatus' = 'update'): Process<SyncResult> {
+    const reply = yield* this.context.client.resource(this.resource)[verb](object);
     return isFailure(reply) && !isNotFound(reply) ? textOf(reply) : undefined;
   }
 }
@@ -65,12 +61,26 @@ export class ClaimProtection extends Protection {
     super(context, persistentVolumeClaims as unknown as Resource<KubeObject>, 'kubernetes.io/pvc-protection');
     this.pods = context.informer(resources.pods);
     this.pods.addIndex(CLAIM_INDEX, claimsOf);
+    const reportsUse = context.self.release.has('PersistentVolumeClaimUnusedSinceTime');
     const seen = (pod: PodObject): void => {
       for (const key of claimsOf(pod))
-        if (this.informer.store.get(key)?.metadata.deletionTimestamp) this.queue.add(key);
+        if (reportsUse || this.informer.store.get(key)?.metadata.deletionTimestamp) this.queue.add(key);
     };
-    this.pods.addHandler({ onUpdate: (_old, pod) => seen(pod), onDelete: seen });
-    context.work(this.queue, 1, (key) => this.sync(key));
+    this.pods.addHandler({ onWrite: seen, onDelete: seen });
+    context.work(this.queue, 1, (key) => (reportsUse && this.reportUse(key)) || this.sync(key));
+  }
+
+  /** Updates a bound claim's Unused condition, if it's out of date. Source: v1.37, updateUnusedCondition. */
+  private reportUse(key: string): Process<SyncResult> | undefined {
+    const claim = this.informer.store.get(key);
+    if (claim?.status?.phase !== 'Bound' || claim.metadata.deletionTimestamp) return undefined;
+    const [status, reason, message] = [...this.pods.store.byIndex(CLAIM_INDEX, key).values()].every(isPodFinished)
+      ? ['True', 'NoPodsUsingPVC', 'No pods are currently referencing this PVC']
+      : ['False', 'PodUsingPVC', 'A pod is currently referencing this PVC'];
+    if (claim.status.conditions?.[0]?.reason === reason) return undefined;
+    const lastTransitionTime = formatTime(this.context.nowUs);
+    const conditions = [{ type: 'Unused', status, lastProbeTime: null, lastTransitionTime, reason, message }];
+    return this.write({ ...claim, status: { ...claim.status, conditions } }, 'updateStatus');
   }
 
   protected inUse(_claim: KubeObject, key: string): boolean {

@@ -25,7 +25,7 @@ export const describeNode: Describer = function* (session, node, lines, { showEv
   taints(spec.taints, lines);
   lines.line(`Unschedulable:\t${Boolean(spec.unschedulable)}`);
   yield* lease(session, node, lines);
-  conditions(status.conditions ?? [], lines);
+  describeConditions(status.conditions ?? [], 'lastHeartbeatTime', lines);
   lines.line('Addresses:');
   for (const { type, address } of status.addresses ?? []) lines.at(1, `${type}:\t${address}`);
   for (const [title, list] of [
@@ -74,19 +74,25 @@ interface Condition {
   readonly type: string;
   readonly status: string;
   readonly lastHeartbeatTime?: string;
+  readonly lastProbeTime?: string;
   readonly lastTransitionTime?: string;
   readonly reason?: string;
   readonly message?: string;
 }
 
-function conditions(list: readonly Condition[], lines: Lines): void {
+/** Prints the conditions of a Node or a PVC. `checked` is the field that says when one was last checked. */
+export function describeConditions(
+  list: readonly Condition[],
+  checked: 'lastHeartbeatTime' | 'lastProbeTime',
+  lines: Lines,
+): void {
   if (list.length === 0) return;
-  lines.line('Conditions:\n  Type\tStatus\tLastHeartbeatTime\tLastTransitionTime\tReason\tMessage');
+  lines.line(`Conditions:\n  Type\tStatus\tL${checked.slice(1)}\tLastTransitionTime\tReason\tMessage`);
   lines.at(1, '----\t------\t-----------------\t------------------\t------\t-------');
   for (const one of list)
     lines.at(
       1,
-      `${one.type} \t${one.status} \t${httpTime(one.lastHeartbeatTime)} \t${httpTime(one.lastTransitionTime)} \t${one.reason ?? ''} \t${one.message ?? ''}`,
+      `${one.type} \t${one.status} \t${httpTime(one[checked])} \t${httpTime(one.lastTransitionTime)} \t${one.reason ?? ''} \t${one.message ?? ''}`,
     );
 }
 

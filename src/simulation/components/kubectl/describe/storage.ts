@@ -7,6 +7,7 @@ import type { Session } from '../session.ts';
 import type { Describer } from './describer.ts';
 import { describeEvents } from './events.ts';
 import type { Lines } from './lines.ts';
+import { describeConditions } from './node.ts';
 import { volumeText } from './volumes.ts';
 
 const modes = new Map([
@@ -45,6 +46,7 @@ export const describeClaim: Describer = function* (session, object, lines, { sho
   if (spec.volumeMode) lines.line(`VolumeMode:\t${spec.volumeMode}`);
   if (spec.dataSource) dataSource(spec.dataSource as DataSource, lines);
   yield* usedBy(session, object, lines);
+  describeConditions(status.conditions ?? [], 'lastProbeTime', lines);
   if (showEvents) yield* describeEvents(session, object, lines);
 };
 
