@@ -76,21 +76,12 @@ export class MongoData {
         return this.put(key, [...all, ...documents], documents.length);
       case 'find':
         return chosen;
-      case 'delete': {
-        const gone = new Set(isMany ? chosen : chosen.slice(0, 1));
-        return this.put(
-          key,
-          all.filter((one) => !gone.has(one)),
-          gone.size,
-        );
-      }
+      case 'delete':
       case 'update': {
-        const old = new Set(isMany ? chosen : chosen.slice(0, 1));
-        return this.put(
-          key,
-          all.map((one) => (old.has(one) ? changed(one, asked.change ?? {}) : one)),
-          old.size,
-        );
+        const targets = new Set(isMany ? chosen : chosen.slice(0, 1));
+        const edit = (one: Document): Document[] => (verb === 'delete' ? [] : [changed(one, asked.change ?? {})]);
+        const edited = all.flatMap((one) => (targets.has(one) ? edit(one) : [one]));
+        return this.put(key, edited, targets.size);
       }
       case 'drop':
         for (const known of [...this.collections.keys()])

@@ -52,6 +52,26 @@ const itemsOf = (keys: Keys, key: string, type: 'list' | 'set'): readonly string
 const fieldsOf = (keys: Keys, key: string, type: 'hash' | 'zset'): Map<string, string> =>
   new Map(read(keys, key, type)?.fields ?? []);
 
+/** A command that edits the items of a list or a set, and stores them. */
+const ofItems =
+  (type: 'list' | 'set', edit: (items: string[], args: readonly string[]) => Reply): Command[1] =>
+  (keys, [key, ...args]) => {
+    const items = [...itemsOf(keys, key, type)];
+    const reply = edit(items, args);
+    keys.set(key, { type, items });
+    return reply;
+  };
+
+/** A command that edits the fields of a hash or a sorted set, and stores them unless it fails. */
+const ofFields =
+  (type: 'hash' | 'zset', edit: (fields: Map<string, string>, args: readonly string[]) => Reply): Command[1] =>
+  (keys, [key, ...args]) => {
+    const fields = fieldsOf(keys, key, type);
+    const reply = edit(fields, args);
+    if (typeof reply !== 'object') keys.set(key, { type, fields: [...fields] });
+    return reply;
+  };
+
 /** Increments an integer that is stored as a string. */
 function add(keys: Keys, key: string, more: number): Reply {
   const before = textOf(keys, key) ?? '0';
@@ -84,24 +104,6 @@ function set(keys: Keys, [key, text, ...options]: readonly string[]): Reply {
   return OK;
 }
 
-const push =
-  (fromLeft: boolean): Command[1] =>
-  (keys, [key, ...items]) => {
-    const list = [...itemsOf(keys, key, 'list')];
-    for (const item of items) list[fromLeft ? 'unshift' : 'push'](item);
-    keys.set(key, { type: 'list', items: list });
-    return list.length;
-  };
-
-const pop =
-  (fromLeft: boolean): Command[1] =>
-  (keys, [key]) => {
-    const list = [...itemsOf(keys, key, 'list')];
-    const item = fromLeft ? list.shift() : list.pop();
-    if (item !== undefined) keys.set(key, { type: 'list', items: list });
-    return item ?? null;
-  };
-
 const texts = (): Readonly<Record<string, Command>> => ({
   set: [2, set],
   get: [1, (keys, [key]) => textOf(keys, key) ?? null],
@@ -133,100 +135,63 @@ const texts = (): Readonly<Record<string, Command>> => ({
   decrby: [2, (keys, [key, by]) => add(keys, key, -Number(by))],
 });
 
+const remove = (items: string[], item: string): boolean =>
+  items.includes(item) && !!items.splice(items.indexOf(item), 1);
+
 const collections = (): Readonly<Record<string, Command>> => ({
-  lpush: [2, push(true)],
-  rpush: [2, push(false)],
-  lpop: [1, pop(true)],
-  rpop: [1, pop(false)],
+  lpush: [2, ofItems('list', (items, more) => items.unshift(...more.toReversed()))],
+  rpush: [2, ofItems('list', (items, more) => items.push(...more))],
+  lpop: [1, ofItems('list', (items) => items.shift() ?? null)],
+  rpop: [1, ofItems('list', (items) => items.pop() ?? null)],
   llen: [1, (keys, [key]) => itemsOf(keys, key, 'list').length],
   lrange: [3, (keys, [key, from, to]) => part(itemsOf(keys, key, 'list'), from, to)],
-  sadd: [
-    2,
-    (keys, [key, ...more]) => {
-      const before = itemsOf(keys, key, 'set');
-      const items = [...new Set([...before, ...more])];
-      keys.set(key, { type: 'set', items });
-      return items.length - before.length;
-    },
-  ],
-  srem: [
-    2,
-    (keys, [key, ...gone]) => {
-      const before = itemsOf(keys, key, 'set');
-      const items = before.filter((item) => !gone.includes(item));
-      if (items.length < before.length) keys.set(key, { type: 'set', items });
-      return before.length - items.length;
-    },
-  ],
+  sadd: [2, ofItems('set', (items, more) => more.filter((one) => !items.includes(one) && items.push(one)).length)],
+  srem: [2, ofItems('set', (items, gone) => gone.filter((one) => remove(items, one)).length)],
   smembers: [1, (keys, [key]) => itemsOf(keys, key, 'set')],
   sismember: [2, (keys, [key, item]) => Number(itemsOf(keys, key, 'set').includes(item))],
   scard: [1, (keys, [key]) => itemsOf(keys, key, 'set').length],
 });
 
 const records = (): Readonly<Record<string, Command>> => ({
-  hset: [3, (keys, args) => setFields(keys, args)],
-  hmset: [3, (keys, args) => (setFields(keys, args), OK)],
+  hset: [3, ofFields('hash', setFields)],
+  hmset: [3, (keys, args) => (ofFields('hash', setFields)(keys, args), OK)],
   hget: [2, (keys, [key, field]) => fieldsOf(keys, key, 'hash').get(field) ?? null],
   hgetall: [1, (keys, [key]) => [...fieldsOf(keys, key, 'hash')].flat()],
   hkeys: [1, (keys, [key]) => [...fieldsOf(keys, key, 'hash').keys()]],
   hvals: [1, (keys, [key]) => [...fieldsOf(keys, key, 'hash').values()]],
   hlen: [1, (keys, [key]) => fieldsOf(keys, key, 'hash').size],
   hexists: [2, (keys, [key, field]) => Number(fieldsOf(keys, key, 'hash').has(field))],
-  hdel: [
-    2,
-    (keys, [key, ...gone]) => {
-      const fields = fieldsOf(keys, key, 'hash');
-      const { length } = gone.filter((field) => fields.delete(field));
-      if (length > 0) keys.set(key, { type: 'hash', fields: [...fields] });
-      return length;
-    },
-  ],
-  hincrby: [
-    3,
-    (keys, [key, field, by]) => {
-      const fields = fieldsOf(keys, key, 'hash');
-      const sum = Number(fields.get(field) ?? '0') + Number(by);
-      if (!Number.isSafeInteger(sum)) return { error: 'ERR hash value is not an integer' };
-      keys.set(key, { type: 'hash', fields: [...fields.set(field, String(sum))] });
-      return sum;
-    },
-  ],
-  zadd: [
-    3,
-    (keys, [key, ...pairs]) => {
-      const fields = fieldsOf(keys, key, 'zset');
-      const before = fields.size;
-      for (let i = 0; i < pairs.length; i += 2) {
-        if (pairs[i + 1] === undefined) return noSyntax;
-        if (Number.isNaN(Number(pairs[i]))) return { error: 'ERR value is not a valid float' };
-        fields.set(pairs[i + 1], pairs[i]);
-      }
-      keys.set(key, { type: 'zset', fields: [...fields] });
-      return fields.size - before;
-    },
-  ],
-  zincrby: [
-    3,
-    (keys, [key, by, item]) => {
-      const fields = fieldsOf(keys, key, 'zset');
-      const score = String(Number(fields.get(item) ?? '0') + Number(by));
-      keys.set(key, { type: 'zset', fields: [...fields.set(item, score)] });
-      return score;
-    },
-  ],
+  hdel: [2, ofFields('hash', (fields, gone) => gone.filter((field) => fields.delete(field)).length)],
+  hincrby: [3, ofFields('hash', incrementField)],
+  zadd: [3, ofFields('zset', setScores)],
+  zincrby: [3, ofFields('zset', (fields, [by, item]) => fields.set(item, String(sumOf(fields, item, by))).get(item)!)],
   zscore: [2, (keys, [key, item]) => fieldsOf(keys, key, 'zset').get(item) ?? null],
   zcard: [1, (keys, [key]) => fieldsOf(keys, key, 'zset').size],
   zrange: [3, (keys, args) => ranked(keys, args, 1)],
   zrevrange: [3, (keys, args) => ranked(keys, args, -1)],
 });
 
-function setFields(keys: Keys, [key, ...pairs]: readonly string[]): Reply {
+const sumOf = (fields: Map<string, string>, field: string, by: string) => Number(fields.get(field) ?? 0) + Number(by);
+
+function incrementField(fields: Map<string, string>, [field, by]: readonly string[]): Reply {
+  const sum = sumOf(fields, field, by);
+  fields.set(field, String(sum));
+  return Number.isSafeInteger(sum) ? sum : { error: 'ERR hash value is not an integer' };
+}
+
+function setFields(fields: Map<string, string>, pairs: readonly string[]): Reply {
   if (pairs.length % 2 > 0) return { error: "ERR wrong number of arguments for 'hset' command" };
-  const fields = fieldsOf(keys, key, 'hash');
   const before = fields.size;
   for (let i = 0; i < pairs.length; i += 2) fields.set(pairs[i], pairs[i + 1]);
-  keys.set(key, { type: 'hash', fields: [...fields] });
   return fields.size - before;
+}
+
+function setScores(fields: Map<string, string>, pairs: readonly string[]): Reply {
+  if (pairs.length % 2 > 0) return noSyntax;
+  if (pairs.some((word, i) => i % 2 === 0 && Number.isNaN(Number(word))))
+    return { error: 'ERR value is not a valid float' };
+  const swapped = pairs.map((_, i) => pairs[i % 2 === 0 ? i + 1 : i - 1]);
+  return setFields(fields, swapped);
 }
 
 function ranked(keys: Keys, [key, from, to, ...options]: readonly string[], sign: number): Reply {
