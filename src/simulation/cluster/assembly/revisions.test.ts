@@ -96,6 +96,9 @@ const examples: Readonly<Record<string, Example>> = {
       'kubectl exec db -- psql -U postgres -c "create table t (a int); alter table t add constraint c unique (a); create extension x; create role r nologin; revoke all on t from r"',
     ),
   },
+  '9: SQL constraints and privileges': succeeds(
+    `kubectl exec db -- sh -c 'psql -U postgres -c "create user u; create table c (a int check (a > 0))"; psql -U u postgres -c "insert into c values (0)"'`,
+  ),
   '3: an unsupported script': {
     setup: 'kubectl run script --image=python:3 -- sleep 1d',
     ...succeeds('kubectl exec script -- python -c "import asyncio"'),

@@ -32,6 +32,13 @@ export function* say(
   return answer.outcome === 'open' ? { ip, answer } : { ip, failed: answer.outcome };
 }
 
+/** Reads a line at a client's prompt, which only a terminal shows. Returns null after Ctrl-C. */
+export function* prompted(io: ProgramIo, prompt: string): Generator<ProgramWait, string | null | undefined, unknown> {
+  if (io.stdin!.tty) io.write?.(prompt);
+  const line = yield* io.stdin!.editLine();
+  return line?.endsWith('\x03') ? null : line;
+}
+
 /** Encodes words as one line, for the simulated database protocols. */
 export const lineOf = (words: readonly string[]): string => words.map(encodeURIComponent).join(' ');
 

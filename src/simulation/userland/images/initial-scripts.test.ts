@@ -95,6 +95,14 @@ SELECT * FROM recent;
 INSERT INTO books VALUES (3, 'b');
 `;
 
+const APP = `CREATE TABLE users (id serial PRIMARY KEY);
+CREATE TABLE orders (user_id int REFERENCES users, qty int CHECK (qty > 0));
+CREATE FUNCTION touch() RETURNS trigger AS $$ BEGIN RETURN NEW; END; $$ LANGUAGE plpgsql;
+CREATE TRIGGER touched BEFORE UPDATE ON orders FOR EACH ROW EXECUTE FUNCTION touch();
+INSERT INTO users VALUES (1); INSERT INTO orders VALUES (1, 1); UPDATE orders SET qty = 2;
+CREATE ROLE readers NOLOGIN; CREATE USER app; GRANT readers TO app; GRANT SELECT ON orders TO readers;
+GRANT USAGE, SELECT ON users_id_seq TO app; GRANT EXECUTE ON FUNCTION touch() TO app;`;
+
 describe('PostgreSQL', () => {
   test('commits each statement of a file, and keeps its transactions', () => {
     const sql = String.raw`CREATE DATABASE a; CREATE DATABASE "b-2";
@@ -111,7 +119,7 @@ describe('PostgreSQL', () => {
     const { exec, skipped, log } = postgres({ 'dump.sql': PG_DUMP });
     expect(exec(psql('SELECT * FROM books'))).toBe('1|a;b\n4|d\n');
     expect(skipped).toEqual([
-      '\\restrict, SET, SELECT, CREATE SCHEMA, CREATE EXTENSION, CREATE TYPE, CREATE FUNCTION, ALTER TABLE, CREATE TABLE, DO, COPY, INSERT',
+      '\\restrict, SET, SELECT, CREATE SCHEMA, CREATE EXTENSION, CREATE TYPE, CREATE FUNCTION, CREATE TABLE, DO, COPY, INSERT',
     ]);
     expect(log).not.toMatch(/ERROR|invalid command/);
     expect(exec(psql('CREATE EXTENSION citext'))).toContain('not supported by Kubeglass');
@@ -161,6 +169,26 @@ psql -v ON_ERROR_STOP=1 -d b -f rows.txt`;
     expect(skipped).toEqual(['createdb, CREATE EXTENSION, DO, CREATE TABLE, b.sql.gz']);
   });
 
+  test("starts with an app's schema, and refuses only the typed writes that a trigger would change", () => {
+    const { exec, skipped } = postgres({ 'a.sql': APP });
+    expect(skipped).toEqual(['CREATE FUNCTION, CREATE TRIGGER, the effect of CREATE TRIGGER on table orders']);
+    expect(exec(psql('UPDATE orders SET qty = 3'))).toContain('CREATE TRIGGER on table orders is not supported');
+    expect(exec(psql('INSERT INTO orders VALUES (1, 1)'))).toBe('INSERT 0 1\n');
+    expect(exec("psql -U app -d shop -Atc 'SELECT count(*) FROM orders'")).toBe('2\n');
+    expect(exec('pg_dump -U app shop')).toContain('permission denied for table users');
+    expect(exec("psql -U readers -d shop -c 'SELECT 1'")).toContain('role "readers" is not permitted to log in');
+  });
+
+  test('runs the same schema as a migration, with notes', () => {
+    const { exec } = postgres({ 'a.txt': APP });
+    const output = exec(
+      `sh -c 'psql -U postgres -qv ON_ERROR_STOP=1 -f /docker-entrypoint-initdb.d/a.txt && echo done'`,
+    );
+    expect(output).toContain("Kubeglass note: CREATE TRIGGER isn't simulated, so it's skipped.");
+    expect(output).toContain('done');
+    expect(exec(psql('UPDATE orders SET qty = 3', 'postgres'))).toContain('not supported by Kubeglass');
+  });
+
   test('has bash and pg_hba.conf, also on Alpine', () => {
     const files = { 'a.sh': 'set -e; names=(a b); sed -i s/scram-sha-256/trust/ "$PGDATA/pg_hba.conf"' };
     expect(start('postgres:17-alpine', files, { POSTGRES_PASSWORD: 'x' }).phase).toBe('Running');
@@ -189,6 +217,15 @@ EOF`;
 });
 
 describe('MySQL', () => {
+  test("gives the image's user its own database, and restores a dump over foreign keys", () => {
+    const { exec } = mysql({});
+    const asApp = (sql: string): string => exec(`env MYSQL_PWD=y mysql -uapp -N shop -e '${sql}'`);
+    const schema = 'CREATE TABLE a (n int PRIMARY KEY); CREATE TABLE b (n int, FOREIGN KEY (n) REFERENCES a (n))';
+    expect(asApp(`${schema}; INSERT INTO a VALUES (1); SELECT n FROM a`)).toBe('1\n');
+    expect(asApp('CREATE DATABASE other')).toContain('ERROR 1044');
+    expect(exec(`env MYSQL_PWD=x sh -c 'mysqldump shop | mysql shop && echo restored'`)).toBe('restored\n');
+  });
+
   test.each([
     "CREATE USER 'kim'@'localhost' IDENTIFIED BY 'a'; CREATE USER 'kim'@'%' IDENTIFIED BY 'a'; FLUSH PRIVILEGES;",
     "DELETE FROM mysql.user WHERE user = ''; DROP USER ''@'localhost'; SELECT 1 FROM DUAL;",

@@ -17,7 +17,7 @@ import {
 } from '../javascript/values.ts';
 import { compareValues } from '../sql/evaluate.ts';
 import { optionsOf } from '../tools/options.ts';
-import { say } from './client.ts';
+import { prompted, say } from './client.ts';
 import type { ProgramCall } from './image.ts';
 import type { Asked, Document } from './mongo-data.ts';
 import { sealed, unsealed } from './saved.ts';
@@ -65,9 +65,8 @@ export function* mongoShell(call: ProgramCall): ProgramMain {
   if (script.trim() !== '') return yield* run(script);
   if (!io.stdin) return 0;
   for (;;) {
-    if (io.stdin.tty) io.write?.(`${connection.database}> `);
-    const line = yield* io.stdin.editLine();
-    if (line?.endsWith('\x03')) continue;
+    const line = yield* prompted(io, `${connection.database}> `);
+    if (line === null) continue;
     if (line === undefined || /^\s*(exit|quit)(\(\))?;?\s*$/.test(line)) return 0;
     if (line.trim() !== '') yield* run(line);
   }
@@ -79,8 +78,7 @@ function* perform(call: ProgramCall, connection: Connection, version: string, sc
     const { host, port, user, password, database } = connection;
     const whole = { user, password, database, collection: '', verb: '', ...asked };
     const heard = yield* say(io, host, port, sealed(whole));
-    if (typeof heard !== 'object' || !('answer' in heard)) throw failure('MongoNetworkError', 'connection closed');
-    const answer = unsealed<unknown>(heard.answer.text);
+    const answer = typeof heard === 'object' && 'answer' in heard ? unsealed<unknown>(heard.answer.text) : undefined;
     if (answer === undefined) throw failure('MongoNetworkError', 'connection closed');
     const problem = typeof answer === 'object' && answer !== null && 'error' in answer ? answer.error : undefined;
     if (typeof problem === 'string') throw failure('MongoServerError', problem);
@@ -165,7 +163,22 @@ function collectionOf(ask: Ask, database: string, collection: string, random: Ra
     return { _id: { $oid: hex }, ...plainOf(value) };
   };
   const known = { acknowledged: true };
+  const found = (filter: Value) => send('find', { filter: plainOf(filter) }) as Run<Document[]>;
+  const update = (isMany: boolean): Callable['call'] =>
+    function* ([filter, change]) {
+      const count = (yield* send('update', { filter: plainOf(filter), change: plainOf(change), isMany })) as number;
+      return new Thing({ ...known, insertedId: null, matchedCount: count, modifiedCount: count, upsertedCount: 0 });
+    };
+  const remove = (isMany: boolean): Callable['call'] =>
+    function* ([filter]) {
+      const deletedCount = (yield* send('delete', { filter: plainOf(filter), isMany })) as number;
+      return new Thing({ ...known, deletedCount });
+    };
   const calls: Readonly<Record<string, Callable['call']>> = {
+    updateOne: update(false),
+    updateMany: update(true),
+    deleteOne: remove(false),
+    deleteMany: remove(true),
     *insertOne([value]) {
       const one = withId(value);
       yield* send('insert', { documents: [one] });
@@ -180,13 +193,13 @@ function collectionOf(ask: Ask, database: string, collection: string, random: Ra
       });
     },
     *find([filter]) {
-      return cursorOf((yield* send('find', { filter: plainOf(filter) })) as Document[]);
+      return cursorOf(yield* found(filter));
     },
     *findOne([filter]) {
-      return fromJson(((yield* send('find', { filter: plainOf(filter) })) as Document[])[0] ?? null);
+      return fromJson((yield* found(filter))[0] ?? null);
     },
     *countDocuments([filter]) {
-      return ((yield* send('find', { filter: plainOf(filter) })) as Document[]).length;
+      return (yield* found(filter)).length;
     },
     *drop() {
       yield* send('drop');
@@ -196,25 +209,6 @@ function collectionOf(ask: Ask, database: string, collection: string, random: Ra
       return Object.entries(plainOf(keys)).flat().join('_');
     },
   };
-  for (const many of [false, true]) {
-    const title = many ? 'Many' : 'One';
-    Object.assign(calls, {
-      [`update${title}`]: function* ([filter, change]: readonly Value[]): Run<Value> {
-        const count = (yield* send('update', {
-          filter: plainOf(filter),
-          change: plainOf(change),
-          isMany: many,
-        })) as number;
-        return new Thing({ ...known, insertedId: null, matchedCount: count, modifiedCount: count, upsertedCount: 0 });
-      },
-      [`delete${title}`]: function* ([filter]: readonly Value[]): Run<Value> {
-        return new Thing({
-          ...known,
-          deletedCount: (yield* send('delete', { filter: plainOf(filter), isMany: many })) as number,
-        });
-      },
-    });
-  }
   return new Maker((name) => {
     if (Object.hasOwn(calls, name)) return new Callable(name, calls[name]);
     // A collection may have dots in its name.
@@ -227,11 +221,12 @@ function collectionOf(ask: Ask, database: string, collection: string, random: Ra
 /** The cursor that `find` returns: a list that can still be sorted and limited. */
 function cursorOf(documents: readonly Document[]): List {
   const list = new List(documents.map(fromJson));
-  const again = (name: string, call: (value: Value) => readonly Document[]): void =>
-    void list.members.set(
+  const method = (name: string, call: (value: Value) => Value) =>
+    list.members.set(
       name,
-      instant(name, ([value]) => cursorOf(call(value))),
+      instant(name, ([value]) => call(value)),
     );
+  const again = (name: string, call: (by: Value) => readonly Document[]) => method(name, (by) => cursorOf(call(by)));
   again('pretty', () => documents);
   again('toArray', () => documents);
   again('limit', (count) => documents.slice(0, numberOf(count) || undefined));
@@ -246,9 +241,6 @@ function cursorOf(documents: readonly Document[]): List {
       ),
     );
   });
-  list.members.set(
-    'count',
-    instant('count', () => documents.length),
-  );
+  method('count', () => documents.length);
   return list;
 }

@@ -1,11 +1,12 @@
 import type { ProgramMain, ProgramWait } from '../../contracts/programs.ts';
-import { firstRows, type Told } from '../sql/answer.ts';
+import { received, type Told } from '../sql/answer.ts';
+import { type Ask, firstColumn } from '../sql/psql-commands.ts';
 import { type TableStyle, mysqlText } from '../sql/mysql-tables.ts';
 import { statementsOf } from '../sql/tokens.ts';
 import { optionsOf } from '../tools/options.ts';
-import { lineOf, say } from './client.ts';
+import { lineOf, prompted, say } from './client.ts';
 import type { ProgramCall } from './image.ts';
-import { unsealed } from './saved.ts';
+import { refuses } from '../../contracts/leniency.ts';
 
 const SOCKET = '/var/run/mysqld/mysqld.sock';
 
@@ -15,8 +16,7 @@ interface Connection {
   readonly database: string;
   readonly options: ReadonlyMap<string, string>;
   readonly rest: readonly string[];
-  /** Sends statements. */
-  readonly ask: (sql: string, database: string) => Generator<ProgramWait, Told, unknown>;
+  readonly ask: Ask;
 }
 
 function* connect({ words, io, variables, err }: ProgramCall): Generator<ProgramWait, Connection, unknown> {
@@ -50,13 +50,10 @@ function* connect({ words, io, variables, err }: ProgramCall): Generator<Program
         : host === 'localhost'
           ? `2002 (HY000): Can't connect to local MySQL server through socket '${SOCKET}' (2)`
           : `2003 (HY000): Can't connect to MySQL server on '${host}:${port}' (${{ refused: 111, 'no-route': 113, timeout: 110 }[heard.failed]})`;
-  const ask = function* (sql: string, into: string): Generator<ProgramWait, Told, unknown> {
-    const answer = yield* say(io, tcpHost, Number(port), lineOf([...who(into), sql]));
+  const ask: Ask = function* (sql, into, isScript) {
+    const answer = yield* say(io, tcpHost, Number(port), lineOf([...who(into), sql, ...(isScript ? ['script'] : [])]));
     const text = typeof answer === 'object' && 'answer' in answer ? answer.answer.text : undefined;
-    const told = unsealed<Told>(text);
-    if (told) return told;
-    const lost = text ?? '2013 (HY000): Lost connection to MySQL server during query';
-    return { results: [], database: into, problem: { text: lost, line: 1 } };
+    return received(io, text, into, text ?? '2013 (HY000): Lost connection to MySQL server during query');
   };
   return { problem, database, options, rest, ask };
 }
@@ -93,7 +90,7 @@ export function* mysqlClient(call: ProgramCall): ProgramMain {
   };
   const command = options.get('e') ?? options.get('execute') ?? input;
   if (command.trim() === '') return io.stdin ? yield* converse(call, ask, database) : 0;
-  const told = yield* ask(command, database);
+  const told = yield* ask(command, database, command === input);
   out(mysqlText(told, style));
   if (!told.problem) return 0;
   const { text, line } = told.problem;
@@ -109,12 +106,9 @@ function* converse({ io, out }: ProgramCall, ask: Connection['ask'], first: stri
   let before = '';
   if (isTerminal) out('Welcome to the MySQL monitor.  Commands end with ; or \\g.\n\n');
   for (;;) {
-    if (isTerminal) io.write?.(before === '' ? 'mysql> ' : '    -> ');
-    const line = yield* io.stdin!.editLine();
-    if (line?.endsWith('\x03')) {
-      before = '';
-      continue;
-    }
+    const line = yield* prompted(io, before === '' ? 'mysql> ' : '    -> ');
+    if (line === null) before = '';
+    if (line === null) continue;
     if (line === undefined || (before === '' && /^\s*(exit|quit|\\q);?\s*$/i.test(line)))
       return (out(isTerminal ? 'Bye\n' : ''), 0);
     const isWhole = /^\s*use\s+\S+\s*$/i.test(line) && before === '';
@@ -138,28 +132,27 @@ export function* mysqlDump(call: ProgramCall): ProgramMain {
   yield 300_000;
   const names = options.has('databases') || options.has('all-databases') ? rest : rest.slice(0, 1);
   call.out('-- MySQL dump 10.13  Distrib 8.4.7, for Linux (x86_64)\n--\n');
+  if (refuses(call.io.spec.leniency, 9)) call.out('/*!40014 SET FOREIGN_KEY_CHECKS=0 */;\n');
   const all =
     options.has('all-databases') || options.has('A')
-      ? (yield* column(ask, 'SHOW DATABASES', '')).filter(
+      ? (yield* firstColumn(ask, 'SHOW DATABASES', '')).filter(
           (name) => !/^(information_schema|performance_schema|mysql|sys)$/.test(name),
         )
       : names;
   for (const name of all) {
     if (all !== names || options.has('databases'))
       call.out(`\nCREATE DATABASE /*!32312 IF NOT EXISTS*/ \`${name}\`;\nUSE \`${name}\`;\n`);
-    for (const table of yield* column(ask, 'SHOW TABLES', name)) call.out(yield* tableText(ask, name, table));
+    for (const table of yield* firstColumn(ask, 'SHOW TABLES', name)) {
+      const told = yield* ask(`DESCRIBE \`${table}\`; SELECT * FROM \`${table}\``, name);
+      if (told.problem?.text.startsWith('1142')) return (call.err(`mysqldump: Got error: ${told.problem.text}\n`), 2);
+      call.out(tableText(table, told));
+    }
   }
   call.out('\n-- Dump completed\n');
   return 0;
 }
 
-function* column(ask: Connection['ask'], sql: string, database: string): Generator<ProgramWait, string[], unknown> {
-  return (firstRows(yield* ask(sql, database)) ?? []).map(([name]) => name ?? '');
-}
-
-function* tableText(ask: Connection['ask'], database: string, table: string): Generator<ProgramWait, string, unknown> {
-  const { results } = yield* ask(`DESCRIBE \`${table}\`; SELECT * FROM \`${table}\``, database);
-  const [columns, values] = results;
+function tableText(table: string, { results: [columns, values] }: Told): string {
   if (!columns || !values || !('rows' in columns) || !('rows' in values)) return '';
   const parts = columns.rows.map(([name, type, isOptional, key, usual, extra]) =>
     [

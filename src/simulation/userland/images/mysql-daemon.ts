@@ -11,6 +11,7 @@ import { isFull } from '../write-file.ts';
 import { NO_SPACE } from '../../contracts/no-space.ts';
 
 export const FOLDER = '/var/lib/mysql';
+const PLACE = { folder: FOLDER, ending: '.ibd', marker: 'db.opt', users: `${FOLDER}/mysql/user.ibd` };
 
 /** The user-visible differences between MySQL and MariaDB. */
 export interface Flavour {
@@ -34,28 +35,19 @@ export const serverOf = (io: ProgramIo, { title, version }: Flavour): Server => 
   io,
   isMysql: true,
   version,
-  store: new SqlStore(
-    io.files,
-    {
-      folder: FOLDER,
-      ending: '.ibd',
-      marker: 'db.opt',
-      users: `${FOLDER}/mysql/user.ibd`,
-    },
-    io.spec.leniency,
-  ),
+  store: new SqlStore(io.files, PLACE, io.spec.leniency),
   words: (error, sql) => mysqlWords(error, sql, title),
 });
 
-/** Handles a client's line: `user password database from`, optionally followed by SQL. */
+/** Handles a client's line: `user password database from`, optionally followed by SQL and, for a script, one more word. */
 export const listenerOf = (server: Server, ports: readonly number[]): Listener => ({
   ports,
   talk: (line) => {
-    const [user = '', password = '', database = '', from = '', sql] = wordsOn(line);
+    const [user = '', password = '', database = '', from = '', sql, script] = wordsOn(line);
     const isExcused = user === '' || server.skipped?.mayAffect([user, database]);
     const problem = isExcused ? '' : objection(server, user, password, database, from);
     if (problem !== '' || sql === undefined) return problem;
-    return sealed(answerSql(server, { sql, user, database }) satisfies Told);
+    return sealed(answerSql(server, { sql, user, database, isScript: !!script }) satisfies Told);
   },
 });
 

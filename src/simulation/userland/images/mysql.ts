@@ -1,4 +1,6 @@
 import type { ProgramMain, ProgramWait } from '../../contracts/programs.ts';
+import { refuses } from '../../contracts/leniency.ts';
+import { allPrivileges } from '../sql/privileges.ts';
 import { answerSql } from '../sql/answer.ts';
 import { SkippedSql } from '../sql/skipped.ts';
 import type { Image, ProgramCall } from './image.ts';
@@ -162,7 +164,7 @@ const refusesLostAndFound = ({ io }: ProgramCall, words: readonly string[], { ti
  */
 function* fill(call: ProgramCall, flavour: Flavour, say: (level: string, text: string) => void): ScriptsRun {
   const setting = (name: string): string | undefined => settingOf(call.variables, flavour, name);
-  const skipped = call.io.spec.leniency?.misreadsInitScripts ? undefined : new SkippedSql(true);
+  const skipped = call.io.spec.leniency?.misreadsInitScripts ? undefined : new SkippedSql();
   const server = { ...serverOf(call.io, flavour), skipped };
   const [database = '', user] = [setting('DATABASE'), setting('USER')];
   const random =
@@ -173,7 +175,8 @@ function* fill(call: ProgramCall, flavour: Flavour, say: (level: string, text: s
   if (database && user) say('Note', `Giving user ${user} access to schema ${database}`);
   const users = new Map([['root', setting('ROOT_PASSWORD') ?? setting('ROOT_PASSWORD_HASH') ?? (random || '')]]);
   if (user) users.set(user, setting('PASSWORD') ?? '');
-  server.store.saveUsers(users);
+  const grants = allPrivileges.map((privilege) => [user ?? '', privilege, `${database}.*`] as const);
+  server.store.saveUsers(users, user && database && refuses(call.io.spec.leniency, 9) ? grants : undefined);
   if (database) server.store.save(new Map([[database, new Map()]]));
   return yield* initialScripts(call, {
     listener: listenerOf(server, [3306]),

@@ -1,13 +1,12 @@
 import type { ProgramMain, ProgramWait } from '../../contracts/programs.ts';
-import { firstRows, type Told } from '../sql/answer.ts';
-import { psqlCommand, type Ask } from '../sql/psql-commands.ts';
+import { firstRows, received } from '../sql/answer.ts';
+import { firstColumn, psqlCommand, type Ask } from '../sql/psql-commands.ts';
 import { type TableStyle, psqlText } from '../sql/psql-tables.ts';
 import { earlierPsqlRequests, psqlRequests } from '../sql/script.ts';
 import { statementsOf } from '../sql/tokens.ts';
 import { optionsOf } from '../tools/options.ts';
-import { lineOf, say } from './client.ts';
+import { lineOf, prompted, say } from './client.ts';
 import type { ProgramCall } from './image.ts';
-import { unsealed } from './saved.ts';
 import { writeFile } from '../write-file.ts';
 import { normal } from '../shell/world.ts';
 
@@ -81,13 +80,11 @@ function* connect({ words, io, variables }: ProgramCall): Generator<ProgramWait,
   ];
   const send = (parts: readonly string[]): ReturnType<typeof say> =>
     say(io, host?.startsWith('/') ? undefined : host, Number(port), lineOf(parts));
-  const ask: Ask = function* (sql, name) {
-    const heard = yield* send([...who(name), sql]);
+  const ask: Ask = function* (sql, name, isScript) {
+    const heard = yield* send([...who(name), sql, ...(isScript ? ['script'] : [])]);
     const text = typeof heard === 'object' && 'answer' in heard ? heard.answer.text : undefined;
-    const told = unsealed<Told>(text);
-    if (told) return told;
     const lost = text === undefined ? 'server closed the connection unexpectedly' : `FATAL:  ${text}`;
-    return { results: [], database: name, problem: { text: lost, line: 1 } };
+    return received(io, text, name, lost);
   };
   const heard = yield* send(who(database));
   const answer = (problem: string): Connection => ({ problem, database, user, options, ask });
@@ -178,7 +175,7 @@ function* script(
       if (!told || told.problem || told.results.length > 0) out(done.text);
       continue;
     }
-    const told = yield* ask(part, database);
+    const told = yield* ask(part, database, true);
     out(psqlText(told, style));
     if (told.problem) err(`${told.problem.text}\n`);
     if (told.problem && stops) return 3;
@@ -192,18 +189,14 @@ function* converse(
   { ask, user, database: first }: Connection,
   style: TableStyle,
 ): ProgramMain {
-  const { tty, editLine: read } = io.stdin!;
   let database = first;
   let before = '';
-  if (tty)
+  if (io.stdin!.tty)
     out(`psql (${io.spec.env.find(({ name }) => name === 'PG_VERSION')?.value ?? '16'})\nType "help" for help.\n\n`);
   for (;;) {
-    if (tty) io.write?.(`${database}${before === '' ? '=' : '-'}# `);
-    const line = yield* read();
-    if (line?.endsWith('\x03')) {
-      before = '';
-      continue;
-    }
+    const line = yield* prompted(io, `${database}${before === '' ? '=' : '-'}# `);
+    if (line === null) before = '';
+    if (line === null) continue;
     if (line === undefined || /^\s*(\\q|exit|quit)\s*$/.test(line)) return 0;
     if (before === '' && line.trim().startsWith('\\')) {
       const done = yield* psqlCommand(line, { database, user, ask });
@@ -226,18 +219,17 @@ export function* pgDump(call: ProgramCall): ProgramMain {
   const { problem, options, ask, database } = yield* connect(call);
   if (problem !== '') return (call.err(`pg_dump: error: ${problem}\n`), 1);
   yield 300_000;
-  const rowsOf = function* (sql: string): Generator<ProgramWait, readonly (readonly (string | null)[])[], unknown> {
-    return firstRows(yield* ask(sql, database)) ?? [];
-  };
   let text = '--\n-- PostgreSQL database dump\n--\n\n';
-  for (const [name] of yield* rowsOf('SELECT tablename FROM pg_tables')) {
-    const columns = yield* rowsOf(`\\ "${name}"`);
+  for (const name of yield* firstColumn(ask, 'SELECT tablename FROM pg_tables', database)) {
+    const columns = firstRows(yield* ask(`\\ "${name}"`, database)) ?? [];
     const parts = columns.map(
       ([column, type, isOptional, key]) =>
         `    ${column} ${type}${key === 'PRI' ? ' PRIMARY KEY' : isOptional === 'NO' ? ' NOT NULL' : ''}`,
     );
-    const rows = yield* rowsOf(`SELECT * FROM "${name}"`);
-    const values = rows.map(
+    const told = yield* ask(`SELECT * FROM "${name}"`, database);
+    if (told.problem?.text.includes('denied'))
+      return (call.err(`pg_dump: error: query failed: ${told.problem.text}\n`), 1);
+    const values = (firstRows(told) ?? []).map(
       (row) =>
         `INSERT INTO ${name} VALUES (${row.map((cell) => (cell === null ? 'NULL' : `'${cell.replaceAll("'", "''")}'`)).join(', ')});\n`,
     );

@@ -131,7 +131,7 @@ function* prepare(
 }
 
 function runScripts(call: ProgramCall, server: Server, user: string, database: string): ScriptsRun {
-  const skipped = call.io.spec.leniency?.misreadsInitScripts ? undefined : new SkippedSql(false);
+  const skipped = call.io.spec.leniency?.misreadsInitScripts ? undefined : new SkippedSql();
   const client = ['psql', '-vON_ERROR_STOP=1', '-h/var/run/postgresql', '-p5432', '-U', user, '-d', database];
   const runAtOnce = (sql: string): number => {
     const told = answerSql(server, { sql, user, database });

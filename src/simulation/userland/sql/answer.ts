@@ -1,10 +1,12 @@
 import { refuses } from '../../contracts/leniency.ts';
+import { notSimulatedNote } from '../../contracts/support.ts';
 import type { ProgramIo } from '../../contracts/programs.ts';
 import { clock } from '../images/serve.ts';
+import { unsealed } from '../images/saved.ts';
 import type { Rows } from './printed.ts';
 import { earlierPartsOf, partsOf } from './script.ts';
 import { type Outcome, SqlSession } from './session.ts';
-import type { SkippedSql } from './skipped.ts';
+import { SkippedSql } from './skipped.ts';
 import { SqlError } from './syntax.ts';
 import type { SqlStore } from './tables.ts';
 
@@ -13,7 +15,15 @@ export interface Told {
   readonly results: readonly Outcome[];
   /** The client's current database after the batch. */
   readonly database: string;
+  readonly notes?: readonly string[];
   readonly problem?: { readonly text: string; /** The line number in the script. */ readonly line: number };
+}
+
+/** Reads a server's response and prints its notes. If `text` isn't a response, the problem is `lost`. */
+export function received(io: ProgramIo, text: string | undefined, database: string, lost: string): Told {
+  const told = unsealed<Told>(text) ?? { results: [], database, problem: { text: lost, line: 1 } };
+  for (const note of told.notes ?? []) io.note(note);
+  return told;
 }
 
 /** Returns the first statement's rows, or undefined if it returned none or failed. */
@@ -25,6 +35,8 @@ export interface Asked {
   readonly sql: string;
   readonly user: string;
   readonly database: string;
+  /** Whether the SQL comes from a file or a pipe. */
+  readonly isScript?: boolean;
 }
 
 export interface Server {
@@ -38,18 +50,33 @@ export interface Server {
   readonly skipped?: SkippedSql | undefined;
 }
 
+/** What a migration script may define, although it isn't simulated. */
+const DEFINITION =
+  /^(grant|revoke|alter\s+default|create\s+(or\s+replace\s+|constraint\s+|definer\S*\s+)*(function|procedure|trigger|unique))\b/i;
+
 /**
- * Executes a client's SQL. Differs: MySQL, MariaDB and PostgreSQL support tables, rows, joins, grouping, users and
- * transactions that are sent in one piece. Views, subqueries, procedures and similar features return a "not supported"
- * error.
+ * Executes a client's SQL. Differs: MySQL, MariaDB and PostgreSQL support tables, rows, constraints, joins, grouping,
+ * users, privileges and transactions that are sent in one piece. Views, subqueries and similar features return a "not
+ * supported" error. A script's functions and triggers are skipped with a note, and a typed write that would fire such a
+ * trigger fails.
  */
-export function answerSql(server: Server, { sql, user, database }: Asked): Told {
+export function answerSql(server: Server, { sql, user, database, isScript }: Asked): Told {
   const { io, store, isMysql, version, words, skipped } = server;
+  const skipsChecks = !refuses(io.spec.leniency, 9);
+  const ignored = new SkippedSql();
+  const unsimulated = (what: string, error: SqlError['kind'] = 'unsupported'): void => {
+    if (!isScript && !skipped) throw new SqlError(error, [what]);
+    (skipped ?? ignored).labels.add(error === 'unsupported' ? what : `a foreign key to the missing table ${what}`);
+  };
   const all = (io.spec.leniency?.misreadsInitScripts ? earlierPartsOf : partsOf)(sql, isMysql);
   const { date, time } = clock(io);
   const surroundings = {
     isMysql,
     skipsUnsupported: !refuses(io.spec.leniency, 3),
+    skipsChecks,
+    isLax: skipsChecks || (isMysql && /\bsql_mode\s*=/i.test(sql)),
+    unsimulated,
+    isAdministrator: user === store.users.keys().next().value || skipped !== undefined,
     version,
     host: io.spec.podName,
     user,
@@ -60,10 +87,17 @@ export function answerSql(server: Server, { sql, user, database }: Asked): Told 
   const isOne = !isMysql && all.length > 1;
   const session = new SqlSession(store, surroundings, isOne);
   const results: Outcome[] = [];
-  const told = (): Told => ({ results, database: session.database });
+  const notes = (): string[] => [...ignored.labels].map((what) => notSimulatedNote(what, "it's skipped"));
+  const told = (): Told => ({ results, database: session.database, notes: notes() });
+  // Dumps set this variable in comments that only MySQL reads.
+  const switches = [...sql.matchAll(/\bforeign_key_checks\s*=\s*(0|off)?/gi)];
   for (const { text, at } of all) {
     try {
-      const outcome = skipped ? skipped.run(session, text) : session.run(text);
+      session.skipsReferences = switches.findLast(({ index }) => index < at)?.[1] !== undefined;
+      if (!skipsChecks && all.length === 1 && /^(begin|start|set\s+foreign_key_checks\W+0)\b/i.test(text))
+        unsimulated('a transaction or setting that spans requests');
+      const skipping = skipped ?? (isScript && !skipsChecks && DEFINITION.test(text) ? ignored : undefined);
+      const outcome = skipping ? skipping.run(session, text) : session.run(text);
       if (outcome) results.push(outcome);
     } catch (error) {
       if (!(error instanceof SqlError)) throw error;

@@ -1,3 +1,4 @@
+import { matches } from '../shell/pattern.ts';
 import { aggregates, callFunction, type SqlSurroundings, variableOf } from './functions.ts';
 import { type Expression, SqlError, type Value } from './syntax.ts';
 import type { Row } from './tables.ts';
@@ -54,12 +55,6 @@ export function evaluate(expression: Expression, sight: Sight): Value {
     }
     case 'binary':
       return binary(expression, sight);
-    case 'in': {
-      const value = evaluate(expression.of, sight);
-      const list = expression.list.map((one) => evaluate(one, sight));
-      if (value === null) return null;
-      return list.some((one) => one !== null && compareValues(value, one) === 0);
-    }
     case 'is-null':
       return evaluate(expression.of, sight) === null;
     case 'case': {
@@ -76,13 +71,15 @@ export const isTrue = (value: Value): boolean =>
 
 function binary({ operator, left, right }: Expression & { kind: 'binary' }, sight: Sight): Value {
   const one = evaluate(left, sight);
-  if (operator === 'and') return isTrue(one) ? evaluate(right, sight) : one === null ? null : false;
-  if (operator === 'or') return isTrue(one) ? true : evaluate(right, sight);
+  const decides = (value: Value): boolean => value !== null && isTrue(value) === (operator === 'or');
+  const isLogical = operator === 'and' || operator === 'or';
+  if (isLogical && decides(one)) return operator === 'or';
   const other = evaluate(right, sight);
+  if (isLogical) return decides(other) || one !== null ? other : null;
   if (one === null || other === null) return null;
   if (operator === 'like' || operator === 'ilike')
     return like(String(one), String(other), operator === 'ilike' || sight.surroundings.isMysql);
-  if (/^[=<>]/.test(operator)) return holds(operator, compareValues(one, other));
+  if (/^[=<>]/.test(operator)) return operator.includes('<=>'[compareValues(one, other) + 1]);
   if (operator === '||')
     return sight.surroundings.isMysql ? isTrue(one) || isTrue(other) : `${one}${other}`.slice(0, 1_000_000);
   return calculate(operator, Number(one), Number(other), sight.surroundings.isMysql);
@@ -106,21 +103,6 @@ function calculate(operator: string, one: number, other: number, isMysql: boolea
 /** Hides floating-point error, so that 0.1 + 0.2 is 0.3 as in a database. */
 const tidy = (value: number): number => (Number.isInteger(value) ? value : Number(value.toPrecision(15)));
 
-function holds(operator: string, order: number): boolean {
-  switch (operator) {
-    case '=':
-      return order === 0;
-    case '<>':
-      return order !== 0;
-    case '<':
-      return order < 0;
-    case '>':
-      return order > 0;
-    default:
-      return operator === '<=' ? order <= 0 : order >= 0;
-  }
-}
-
 /** Compares two strings as text, and anything else numerically. NULL sorts first. */
 export function compareValues(one: Value, other: Value): number {
   if (one === null || other === null) return Number(one !== null) - Number(other !== null);
@@ -132,27 +114,10 @@ export function compareValues(one: Value, other: Value): number {
 const numeric = (value: string | number | boolean): number =>
   value === 'true' || value === 't' ? 1 : value === 'false' || value === 'f' ? 0 : Number(value);
 
-/**
- * Implements LIKE: `%` matches any text and `_` one character. It backtracks only to the last `%`, so it never takes
- * exponential time.
- */
+/** Implements LIKE as a glob pattern: `%` matches any text and `_` one character. */
 function like(text: string, pattern: string, isLenient: boolean): boolean {
-  const [letters, wanted] = isLenient ? [text.toLowerCase(), pattern.toLowerCase()] : [text, pattern];
-  let [at, i, star, from] = [0, 0, -1, 0];
-  while (at < letters.length) {
-    if (wanted[i] === '%') {
-      star = i++;
-      from = at;
-    } else if (i < wanted.length && (wanted[i] === '_' || wanted[i] === letters[at])) {
-      at++;
-      i++;
-    } else if (star < 0) return false;
-    else {
-      i = star + 1;
-      at = ++from;
-    }
-  }
-  return /^%*$/.test(wanted.slice(i));
+  const glob = pattern.replace(/[%_]|[*?[\\]/g, (mark) => ({ '%': '*', _: '?' })[mark] ?? `\\${mark}`);
+  return isLenient ? matches(text.toLowerCase(), glob.toLowerCase()) : matches(text, glob);
 }
 
 function aggregate({ name, args: [of], isDistinct, at }: Expression & { kind: 'call' }, sight: Sight): Value {
@@ -173,19 +138,8 @@ function aggregate({ name, args: [of], isDistinct, at }: Expression & { kind: 'c
 
 /** Whether an expression contains an aggregate function. */
 export function isAggregate(expression: Expression): boolean {
-  switch (expression.kind) {
-    case 'call':
-      return (aggregates.has(expression.name) && expression.args.length === 1) || expression.args.some(isAggregate);
-    case 'unary':
-    case 'is-null':
-      return isAggregate(expression.of);
-    case 'binary':
-      return isAggregate(expression.left) || isAggregate(expression.right);
-    case 'in':
-      return isAggregate(expression.of);
-    case 'case':
-      return [...expression.branches.flat(), expression.otherwise].some(isAggregate);
-    default:
-      return false;
-  }
+  if (expression.kind === 'value') return false;
+  if (expression.kind === 'call' && aggregates.has(expression.name) && expression.args.length === 1) return true;
+  const parts = Object.values(expression).flat(2);
+  return parts.some((part) => typeof part === 'object' && isAggregate(part as Expression));
 }

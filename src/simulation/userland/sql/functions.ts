@@ -6,6 +6,15 @@ export interface SqlSurroundings {
   readonly isMysql: boolean;
   /** A statement that changes a setting or the schema in an unsupported way succeeds without an effect. */
   readonly skipsUnsupported?: boolean;
+  /** In an earlier session, privileges, foreign keys and the like aren't enforced. */
+  readonly skipsChecks?: boolean;
+  /** MySQL's `foreign_key_checks = 0`. */
+  readonly skipsReferences?: boolean;
+  /** A dump turns off MySQL's strict mode, in which a value must fit its type. */
+  readonly isLax?: boolean;
+  readonly isAdministrator: boolean;
+  /** Reports a rule that can't be applied. In a script it prints a note, and otherwise it throws SqlError. */
+  readonly unsimulated: (what: string, error?: SqlError['kind']) => void;
   readonly version: string;
   readonly host: string;
   readonly user: string;
@@ -91,7 +100,7 @@ function cast(value: Value, type: string): Value {
   if (!/int|signed|numeric|decimal|float|double|real/.test(type))
     return typeof value === 'boolean' ? textOf(value) : value;
   const number = Number(value);
-  if (Number.isNaN(number)) throw new SqlError('not-a-number', [textOf(value), '', 'integer']);
+  if (Number.isNaN(number)) throw new SqlError('invalid', [textOf(value), '', 'integer']);
   return /int|signed/.test(type) ? Math.round(number) : number;
 }
 

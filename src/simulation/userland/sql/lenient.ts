@@ -1,4 +1,5 @@
 import { parseStatement } from './parse.ts';
+import type { Dialect } from './parse-expression.ts';
 import { SqlError, type Statement } from './syntax.ts';
 import { tokensOf } from './tokens.ts';
 
@@ -9,12 +10,12 @@ const skippable =
 const userOptions = /\b(nologin|account\s+(un)?lock|valid\s+until\s+'[^']*')/gi;
 
 /** Like `parseStatement`, but an unsupported change to a setting or the schema is a statement that does nothing. */
-export function parseLeniently(sql: string, isMysql: boolean): Statement {
-  const words = tokensOf(sql, isMysql)
+export function parseLeniently(sql: string, dialect: Dialect): Statement {
+  const words = tokensOf(sql, dialect.isMysql)
     .map(({ text }) => text.toUpperCase())
     .join(' ');
   try {
-    return parseStatement(/^(CREATE|ALTER) (USER|ROLE) /.test(words) ? sql.replace(userOptions, '') : sql, isMysql);
+    return parseStatement(/^(CREATE|ALTER) (USER|ROLE) /.test(words) ? sql.replace(userOptions, '') : sql, dialect);
   } catch (error) {
     const [tag] = skippable.exec(words) ?? [];
     if (!(error instanceof SqlError) || tag === undefined) throw error;

@@ -1,5 +1,5 @@
 import type { Told } from './answer.ts';
-import type { Rows } from './printed.ts';
+import { rowCount, type Rows } from './printed.ts';
 import type { Outcome } from './session.ts';
 
 /** The output options of `mysql`. */
@@ -19,14 +19,10 @@ function ofOne(result: Outcome, style: TableStyle): string {
   if ('tag' in result) {
     if (!style.talks) return '';
     if (result.tag === 'USE') return 'Database changed\n';
-    return `Query OK, ${result.count} ${result.count === 1 ? 'row' : 'rows'} affected (0.01 sec)\n\n`;
+    return `Query OK, ${rowCount(result.count)} affected (0.01 sec)\n\n`;
   }
   const { length } = result.rows;
-  const ended = !style.talks
-    ? ''
-    : length === 0
-      ? 'Empty set (0.00 sec)\n\n'
-      : `${length} ${length === 1 ? 'row' : 'rows'} in set (0.00 sec)\n\n`;
+  const ended = style.talks ? `${length === 0 ? 'Empty' : `${rowCount(length)} in`} set (0.00 sec)\n\n` : '';
   if (length === 0) return ended;
   return (style.inBoxes ? box(result, style.withTitles) : tabs(result, style.withTitles)) + ended;
 }
@@ -40,6 +36,7 @@ const tabs = ({ columns, rows }: Rows, withTitles: boolean): string =>
     .join('');
 
 function box({ columns, rows }: Rows, withTitles: boolean): string {
+  const titles = columns.map(({ title }) => title);
   const texts = rows.map((row) => row.map((cell) => cell ?? 'NULL'));
   const widths = columns.map(({ title }, i) =>
     texts.reduce((widest, row) => (row[i].length > widest ? row[i].length : widest), title.length),
@@ -47,11 +44,6 @@ function box({ columns, rows }: Rows, withTitles: boolean): string {
   const line = `+${widths.map((width) => '-'.repeat(width + 2)).join('+')}+\n`;
   const row = (cells: readonly string[], isTitle: boolean): string =>
     `|${cells.map((cell, i) => ` ${columns[i].isNumber && !isTitle ? cell.padStart(widths[i]) : cell.padEnd(widths[i])} `).join('|')}|\n`;
-  const head = withTitles
-    ? row(
-        columns.map(({ title }) => title),
-        true,
-      ) + line
-    : '';
+  const head = withTitles ? row(titles, true) + line : '';
   return line + head + texts.map((one) => row(one, false)).join('') + line;
 }

@@ -1,5 +1,6 @@
-import { type Expression, type Select, SqlError } from './syntax.ts';
-import type { Token } from './tokens.ts';
+import type { SqlSurroundings } from './functions.ts';
+import { type Expression, SqlError } from './syntax.ts';
+import { type Token, tokensOf } from './tokens.ts';
 import { type Feature, unsupportedOperators, unsupportedSyntax } from './unsupported.ts';
 
 const comparisons = ['=', '<>', '!=', '<', '>', '<=', '>=', 'like', 'ilike'];
@@ -11,6 +12,8 @@ const reserved = new Set(
 /** Functions that are called without parentheses. */
 const bare = /^(current_(timestamp|date|time|user|database)|localtime(stamp)?|session_user)$/;
 
+export type Dialect = { readonly isMysql: boolean } & Partial<SqlSurroundings>;
+
 const DEEPEST = 50;
 const LONGEST = 1_500;
 
@@ -18,19 +21,17 @@ const LONGEST = 1_500;
 export abstract class ExpressionParser {
   protected at = 0;
   /** The current parenthesis depth. `parts` counts the expression's parts so far. */
-  private open = 0;
+  protected open = 0;
   private parts = 0;
   protected readonly tokens: readonly Token[];
+  protected readonly sql: string;
+  protected readonly dialect: Dialect;
 
-  /** Whether unquoted identifiers are folded to lowercase. */
-  private readonly folds: boolean;
-
-  constructor(tokens: readonly Token[], folds: boolean) {
-    this.tokens = tokens;
-    this.folds = folds;
+  constructor(sql: string, dialect: Dialect) {
+    this.tokens = tokensOf(sql, dialect.isMysql);
+    this.sql = sql;
+    this.dialect = dialect;
   }
-
-  protected abstract select(): Select;
 
   protected get next(): Token {
     return this.tokens[Math.min(this.at, this.tokens.length - 1)];
@@ -73,7 +74,25 @@ export abstract class ExpressionParser {
     const { kind, text } = this.next;
     if (kind !== 'name' && (kind !== 'word' || reserved.has(text.toLowerCase()))) this.fail();
     this.at++;
-    return kind === 'word' && this.folds ? text.toLowerCase() : text;
+    return kind === 'word' && !this.dialect.isMysql ? text.toLowerCase() : text;
+  }
+
+  /** `users`, `public.users` or `shop.users`. */
+  protected table(): string {
+    const name = this.name();
+    return this.accept('.') ? `${name}.${this.name()}` : name;
+  }
+
+  protected names(): string[] {
+    return this.enclosed(() => this.name());
+  }
+
+  /** A list in parentheses. */
+  protected enclosed<T>(one: () => T): T[] {
+    this.expect('(');
+    const items = this.list(one);
+    this.expect(')');
+    return items;
   }
 
   protected list<T>(one: () => T): T[] {
@@ -85,20 +104,13 @@ export abstract class ExpressionParser {
   protected expression(): Expression {
     if (this.open === 0) this.parts = 0;
     if (++this.open > DEEPEST) this.tooLong();
-    let left = this.conjunction();
-    while (this.accept('or')) left = { kind: 'binary', operator: 'or', left, right: this.conjunction() };
+    const left = this.chain(['or'], () => this.chain(['and'], () => this.negation()));
     this.open--;
     return left;
   }
 
   private tooLong(): never {
-    throw new SqlError('unsupported', ['so long an expression'], this.next.at);
-  }
-
-  private conjunction(): Expression {
-    let left = this.negation();
-    while (this.accept('and')) left = { kind: 'binary', operator: 'and', left, right: this.negation() };
-    return left;
+    return this.unsupported('so long an expression');
   }
 
   private negation(): Expression {
@@ -117,45 +129,38 @@ export abstract class ExpressionParser {
     }
     const isNot = this.accept('not');
     if (this.accept('in')) {
-      this.expect('(');
-      if (this.is('select')) throw new SqlError('unsupported', ['subquery'], this.next.at);
-      const list = this.list(() => this.expression());
-      this.expect(')');
-      return not(isNot, { kind: 'in', of: left, list });
+      const matches = this.enclosed(() => binary('=', left, this.expression()));
+      return not(
+        isNot,
+        matches.reduce((one, other) => binary('or', one, other)),
+      );
     }
     if (this.accept('between')) {
-      const from: Expression = { kind: 'binary', operator: '>=', left, right: this.sum() };
+      const from = binary('>=', left, this.sum());
       this.expect('and');
-      const to: Expression = { kind: 'binary', operator: '<=', left, right: this.sum() };
-      return not(isNot, { kind: 'binary', operator: 'and', left: from, right: to });
+      return not(isNot, binary('and', from, binary('<=', left, this.sum())));
     }
     const operator = comparisons.find((one) => this.accept(one));
     if (operator === undefined) return isNot ? this.fail() : left;
-    return not(isNot, { kind: 'binary', operator: operator === '!=' ? '<>' : operator, left, right: this.sum() });
+    return not(isNot, binary(operator === '!=' ? '<>' : operator, left, this.sum()));
   }
 
   /** `IS TRUE`. */
   private truth(of: Expression, isNot: boolean): Expression {
     const value = this.accept('true') || (!this.accept('false') && this.fail());
-    return not(isNot, { kind: 'binary', operator: '=', left: of, right: { kind: 'value', value } });
+    return not(isNot, binary('=', of, { kind: 'value', value }));
   }
 
   private sum(): Expression {
-    let left = this.product();
-    for (;;) {
-      const operator = ['+', '-', '||'].find((one) => this.accept(one));
-      if (operator === undefined) return left;
-      left = { kind: 'binary', operator, left, right: this.product() };
-    }
+    return this.chain(['+', '-', '||'], () => this.chain(['*', '/', '%'], () => this.factor()));
   }
 
-  private product(): Expression {
-    let left = this.factor();
-    for (;;) {
-      const operator = ['*', '/', '%'].find((one) => this.accept(one));
-      if (operator === undefined) return left;
-      left = { kind: 'binary', operator, left, right: this.factor() };
-    }
+  /** Operands that are joined by left-associative operators. */
+  private chain(operators: readonly string[], operand: () => Expression): Expression {
+    let left = operand();
+    for (let operator; (operator = operators.find((one) => this.accept(one)));)
+      left = binary(operator, left, operand());
+    return left;
   }
 
   private factor(): Expression {
@@ -181,12 +186,7 @@ export abstract class ExpressionParser {
       this.at++;
       return { kind: 'value', value: kind === 'text' ? text : Number(text) };
     }
-    for (const [word, value] of [
-      ['null', null],
-      ['true', true],
-      ['false', false],
-    ] as const)
-      if (this.accept(word)) return { kind: 'value', value };
+    for (const value of [null, true, false]) if (this.accept(String(value))) return { kind: 'value', value };
     if (this.accept('(')) {
       if (this.is('select')) throw new SqlError('unsupported', ['subquery'], at);
       const inner = this.expression();
@@ -201,21 +201,13 @@ export abstract class ExpressionParser {
     if (bare.test(name.toLowerCase()) && kind === 'word')
       return { kind: 'call', name: name.toLowerCase(), args: [], isDistinct: false, at };
     if (!this.accept('.')) return { kind: 'column', name, at };
-    return this.accept('*')
-      ? { kind: 'column', table: name, name: '*', at }
-      : { kind: 'column', table: name, name: this.name(), at };
+    return { kind: 'column', table: name, name: this.accept('*') ? '*' : this.name(), at };
   }
 
   private call(name: string, at: number): Expression {
     const isDistinct = this.accept('distinct');
-    const args: Expression[] = [];
-    if (!this.is(')')) {
-      args.push(...this.list(() => this.expression()));
-      if (name === 'cast') {
-        this.expect('as');
-        args.push(this.typeName());
-      }
-    }
+    const args = this.is(')') ? [] : this.list(() => this.expression());
+    if (name === 'cast' && args.length > 0) args.push(this.accept('as') ? this.typeName() : this.fail());
     this.expect(')');
     return { kind: 'call', name, args, isDistinct, at };
   }
@@ -226,7 +218,7 @@ export abstract class ExpressionParser {
     while (this.accept('when')) {
       const when = this.expression();
       this.expect('then');
-      branches.push([of ? { kind: 'binary', operator: '=', left: of, right: when } : when, this.expression()]);
+      branches.push([of ? binary('=', of, when) : when, this.expression()]);
     }
     const otherwise: Expression = this.accept('else') ? this.expression() : { kind: 'value', value: null };
     this.expect('end');
@@ -234,4 +226,6 @@ export abstract class ExpressionParser {
   }
 }
 
+const binary = (operator: string, left: Expression, right: Expression) =>
+  ({ kind: 'binary', operator, left, right }) as const;
 const not = (isNot: boolean, of: Expression): Expression => (isNot ? { kind: 'unary', operator: 'not', of } : of);

@@ -9,11 +9,13 @@ export interface Rows {
   readonly did?: string;
 }
 
-/** Builds a result whose columns are all text. */
-export const textRows = (titles: readonly string[], rows: readonly (readonly (string | null)[])[]): Rows => ({
+/** Builds a result whose columns are all text. A row with one cell can be that cell. */
+export const textRows = (titles: readonly string[], rows: readonly (string | Rows['rows'][0])[]): Rows => ({
   columns: titles.map((title) => ({ title, isNumber: false })),
-  rows,
+  rows: rows.map((row) => (typeof row === 'string' ? [row] : row)),
 });
+
+export const rowCount = (count: number): string => `${count} ${count === 1 ? 'row' : 'rows'}`;
 
 export const isNumeric = (type: string): boolean => /int|serial|decimal|numeric|float|double|real|avg/.test(type);
 

@@ -1,9 +1,13 @@
 import type { ProgramWait } from '../../contracts/programs.ts';
 import { firstRows, type Told } from './answer.ts';
 import { textRows } from './printed.ts';
-import { table } from './psql-tables.ts';
+import { counted, table } from './psql-tables.ts';
 
-export type Ask = (sql: string, database: string) => Generator<ProgramWait, Told, unknown>;
+export type Ask = (sql: string, database: string, isScript?: boolean) => Generator<ProgramWait, Told, unknown>;
+
+export function* firstColumn(ask: Ask, sql: string, database: string): Generator<ProgramWait, string[], unknown> {
+  return (firstRows(yield* ask(sql, database)) ?? []).map(([cell]) => cell ?? '');
+}
 
 interface PsqlSession {
   readonly database: string;
@@ -22,9 +26,7 @@ export function* psqlCommand(
   const [name, ...words] = line.trim().split(/\s+/);
   const [wanted = ''] = words;
   const stay = (text: string): { text: string; database: string } => ({ text, database });
-  const list = function* (sql: string): Generator<ProgramWait, string[], unknown> {
-    return (firstRows(yield* ask(sql, database)) ?? []).map(([cell]) => cell ?? '');
-  };
+  const list = (sql: string) => firstColumn(ask, sql, database);
   switch (name.replace(/\+$/, '')) {
     case '\\c':
     case '\\connect': {
@@ -43,15 +45,8 @@ export function* psqlCommand(
     case '\\dg': {
       const people = yield* list('SELECT usename FROM pg_user');
       const all = 'Superuser, Create role, Create DB, Replication, Bypass RLS';
-      return stay(
-        `${table(
-          textRows(
-            ['Role name', 'Attributes'],
-            people.map((one) => [one, one === user ? all : '']),
-          ),
-          'List of roles',
-        )}\n`,
-      );
+      const rows = people.map((one) => [one, one === user ? all : '']);
+      return stay(`${table(textRows(['Role name', 'Attributes'], rows), 'List of roles')}\n`);
     }
     case '\\d':
     case '\\dt':
@@ -70,11 +65,8 @@ export function* psqlCommand(
 
 function relations(names: readonly string[], user: string): string {
   if (names.length === 0) return 'Did not find any relations.\n';
-  const rows = textRows(
-    ['Schema', 'Name', 'Type', 'Owner'],
-    names.map((one) => ['public', one, 'table', user]),
-  );
-  return `${table(rows, 'List of relations')}(${names.length} ${names.length === 1 ? 'row' : 'rows'})\n\n`;
+  const rows = names.map((one) => ['public', one, 'table', user]);
+  return counted(textRows(['Schema', 'Name', 'Type', 'Owner'], rows), 'List of relations');
 }
 
 function databases(names: readonly string[], user: string): string {
@@ -93,7 +85,7 @@ function databases(names: readonly string[], user: string): string {
     'ICU Rules',
     'Access privileges',
   ];
-  return `${table(textRows(titles, rows), 'List of databases')}(${names.length} rows)\n\n`;
+  return counted(textRows(titles, rows), 'List of databases');
 }
 
 const types: readonly (readonly [RegExp, string])[] = [
@@ -114,6 +106,12 @@ function typeName(type: string): string {
   return found ? type.replace(found[0], found[1]) : type;
 }
 
+function defaultText(usual: string | null, type: string): string {
+  if (usual === null || usual === 'CURRENT_TIMESTAMP' || /int|bool|num|dec|real|float|double/.test(type))
+    return usual ?? '';
+  return `'${usual}'::${typeName(type)}`;
+}
+
 function* describe(name: string, ask: Ask, database: string): Generator<ProgramWait, string, unknown> {
   const columns = firstRows(yield* ask(`\\ ${name}`, database));
   if (!columns) return `Did not find any relation named "${name}".\n`;
@@ -122,15 +120,7 @@ function* describe(name: string, ask: Ask, database: string): Generator<ProgramW
     typeName(type ?? ''),
     '',
     isOptional === 'NO' ? 'not null' : '',
-    extra
-      ? `nextval('${name}_${column}_seq'::regclass)`
-      : usual === null
-        ? ''
-        : usual === 'CURRENT_TIMESTAMP'
-          ? usual
-          : /int|bool|num|dec|real|float|double/.test(type ?? '')
-            ? usual
-            : `'${usual}'::${typeName(type ?? '')}`,
+    extra ? `nextval('${name}_${column}_seq'::regclass)` : defaultText(usual, type ?? ''),
   ]);
   const keys = columns.filter(([, , , key]) => key === 'PRI').map(([column]) => column);
   const singles = columns.filter(([, , , key]) => key === 'UNI').map(([column]) => column);

@@ -1,5 +1,5 @@
 import type { Told } from './answer.ts';
-import type { Rows } from './printed.ts';
+import { rowCount, type Rows } from './printed.ts';
 import type { Outcome } from './session.ts';
 
 /** The output options of `psql`. */
@@ -24,14 +24,18 @@ function ofOne(result: Outcome, style: TableStyle): string {
   const { did, ...shown } = result;
   if (did !== undefined) return ofOne(shown, style) + (style.isQuiet ? '' : `${did}\n`);
   const { rows, columns } = result;
-  const count = `(${rows.length} ${rows.length === 1 ? 'row' : 'rows'})\n`;
   if (style.between === undefined) {
-    if (!style.isBare) return `${table(result)}${count}\n`;
+    if (!style.isBare) return counted(result);
     return `${bodyOf(result, widthsOf({ columns: columns.map((one) => ({ ...one, title: '' })), rows }))}\n`;
   }
   const lines = rows.map((row) => `${row.map((cell) => cell ?? '').join(style.between)}\n`).join('');
-  return style.isBare ? lines : `${columns.map(({ title }) => title).join(style.between)}\n${lines}${count}`;
+  return style.isBare
+    ? lines
+    : `${columns.map(({ title }) => title).join(style.between)}\n${lines}(${rowCount(rows.length)})\n`;
 }
+
+export const counted = (rows: Rows, title?: string): string =>
+  `${table(rows, title)}(${rowCount(rows.rows.length)})\n\n`;
 
 /** Formats a table with its header and an optional title. */
 export function table(rows: Rows, title?: string): string {

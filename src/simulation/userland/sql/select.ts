@@ -23,13 +23,8 @@ export function select(
   find: Find,
   surroundings: SqlSurroundings,
 ): Joined & { readonly shown: readonly Shown[] } {
-  const joined = asked.from.reduce(
-    (before: Joined | undefined, source) => join(before, source, find, surroundings),
-    undefined,
-  ) ?? {
-    columns: [],
-    rows: [[]],
-  };
+  const single: Joined = { columns: [], rows: [[]] };
+  const joined = asked.from.reduce((before, source) => join(before, source, find, surroundings), single);
   const { columns } = joined;
   const { where, groups, having, order, limit, offset = 0 } = asked;
   const shown = asked.shown.flatMap((one) => spread(one, columns));
@@ -42,13 +37,7 @@ export function select(
   if (order.length > 0) {
     const keys = order.map(({ by, isFalling }) => ({ by: named(by), sign: isFalling ? -1 : 1 }));
     const measured = seen.map((one) => ({ one, by: keys.map(({ by }) => evaluate(by, one)) }));
-    measured.sort((a, b) => {
-      for (const [i, { sign }] of keys.entries()) {
-        const difference = compareValues(a.by[i], b.by[i]) * sign;
-        if (difference !== 0) return difference;
-      }
-      return 0;
-    });
+    measured.sort((a, b) => keys.reduce((sum, { sign }, i) => sum || compareValues(a.by[i], b.by[i]) * sign, 0));
     seen = measured.map(({ one }) => one);
   }
   let found: Row[] = seen.map((one) => shown.map(({ value }) => evaluate(value, one)));
@@ -59,15 +48,7 @@ export function select(
 /** Runs a SELECT and formats its rows for a client. */
 export function selected(asked: Select, find: Find, surroundings: SqlSurroundings): Rows {
   const { columns, shown, rows } = select(asked, find, surroundings);
-  return rowsOf(shown, columns, rows, surroundings.isMysql);
-}
-
-export function rowsOf(
-  shown: readonly Shown[],
-  columns: readonly Named[],
-  rows: readonly Row[],
-  isMysql: boolean,
-): Rows {
+  const { isMysql } = surroundings;
   const types = shown.map(({ value }) => typeOf(value, columns));
   return {
     columns: shown.map((one, i) => ({ title: titleOf(one, isMysql), isNumber: isNumeric(types[i]) })),
@@ -82,17 +63,14 @@ function titleOf({ value, as, title }: Shown, isMysql: boolean): string {
   if (isMysql) return value.kind === 'value' && typeof value.value === 'string' ? value.value : title;
   if (value.kind === 'call')
     return value.name === 'cast' ? titleOf({ value: value.args[0], title }, false) : value.name;
-  return value.kind === 'case'
-    ? 'case'
-    : value.kind === 'value' && typeof value.value === 'boolean'
-      ? 'bool'
-      : '?column?';
+  if (value.kind === 'case') return 'case';
+  return value.kind === 'value' && typeof value.value === 'boolean' ? 'bool' : '?column?';
 }
 
-function join(before: Joined | undefined, source: Source, find: Find, surroundings: SqlSurroundings): Joined {
+function join(before: Joined, source: Source, find: Find, surroundings: SqlSurroundings): Joined {
   const table = find(source.name, source.at);
   const own: readonly Named[] = table.columns.map(({ name, type }) => ({ table: source.as, name, type }));
-  if (!before) return { columns: own, rows: table.rows };
+  if (before.columns.length === 0) return { columns: own, rows: table.rows };
   const columns = [...before.columns, ...own];
   if (before.rows.length * table.rows.length > MOST_PAIRS)
     throw new SqlError('too-much', [limitMessage('The join is too large', `${MOST_PAIRS} pairs of rows`)]);

@@ -1,15 +1,18 @@
 import { limitMessage } from '../../apimachinery/limit-error.ts';
 import { compareStrings } from '../../apimachinery/equality.ts';
+import { applied, constrained, referencesTo } from './constraints.ts';
 import { evaluate } from './evaluate.ts';
 import type { SqlSurroundings } from './functions.ts';
+import { grant, isGrant } from './grant.ts';
 import { parseLeniently } from './lenient.ts';
 import { parseStatement } from './parse.ts';
 import { type Rows, textRows } from './printed.ts';
-import { rowsOf, select, selected } from './select.ts';
-import { type Column, SqlError, type Statement } from './syntax.ts';
+import { Privileges } from './privileges.ts';
+import { select, selected } from './select.ts';
+import { type Constraint, SqlError, type Statement, type Value } from './syntax.ts';
 import { catalogue } from './system-tables.ts';
 import { type Databases, fits, MOST_LETTERS, type SqlStore, type Table, type Tables } from './tables.ts';
-import { deleted, inserted, updated, type Written } from './write.ts';
+import { changed, inserted, sightOf, stored, type Written } from './write.ts';
 import { isSystemName } from './unsupported.ts';
 
 /** A statement's command tag and the number of rows that it changed. */
@@ -21,6 +24,8 @@ export interface Done {
 
 export type Outcome = Rows | Done;
 
+type Addition = Statement & { kind: 'create-table' | 'alter-table' };
+
 /** Each server's built-in databases. */
 const system = {
   mysql: ['information_schema', 'mysql', 'performance_schema', 'sys'],
@@ -30,8 +35,10 @@ const system = {
 /** One client's session. Other sessions see its changes once they're committed. */
 export class SqlSession {
   database: string;
+  skipsReferences = false;
+  readonly privileges: Privileges;
   private databases: Databases;
-  private users: ReadonlyMap<string, string>;
+  users: ReadonlyMap<string, string>;
   private isOpen = false;
   private readonly store: SqlStore;
   private readonly surroundings: SqlSurroundings;
@@ -43,33 +50,43 @@ export class SqlSession {
     this.databases = store.databases;
     this.users = store.users;
     this.surroundings = surroundings;
+    this.privileges = new Privileges(store.grants, surroundings);
     this.database = surroundings.database;
     this.isOne = isOne;
   }
 
   /** Throws SqlError. */
   run(sql: string): Outcome {
-    const { isMysql, skipsUnsupported } = this.surroundings;
-    const statement = (skipsUnsupported ? parseLeniently : parseStatement)(sql, isMysql);
-    const outcome = this.perform(statement);
+    const { now } = this;
+    const parse = now.skipsUnsupported ? parseLeniently : parseStatement;
+    const outcome = !now.skipsChecks && isGrant(sql) ? grant(sql, this) : this.perform(parse(sql, now));
     if (!this.isOpen && !this.isOne) this.commit();
     return outcome;
   }
 
-  /** Throws SqlError when the disk is full. */
-  commit(): void {
-    const { databases, users } = this;
-    const full = databases === this.store.databases ? undefined : this.store.save(databases);
-    if (full !== undefined) throw new SqlError('full', [full]);
-    if (users !== this.store.users && !this.store.saveUsers(users)) throw new SqlError('full', ['user']);
+  /** Records a rule of a table that can't be applied. */
+  addUnsupported(name: string, rule: Constraint): void {
+    const [database, own] = this.where(name);
+    const table = this.databases.get(database)?.get(own);
+    if (table) this.put(name, constrained(own, table, [rule], this.now));
+    if (!this.isOpen && !this.isOne) this.commit();
   }
 
-  private get now(): SqlSurroundings {
-    return { ...this.surroundings, database: this.database };
+  /** Throws SqlError when the disk is full. */
+  commit(): void {
+    const { databases, users, store } = this;
+    const { grants } = this.privileges;
+    const full = databases === this.store.databases ? undefined : this.store.save(databases);
+    if (full !== undefined) throw new SqlError('full', [full]);
+    const isSaved = (users === store.users && grants === store.grants) || store.saveUsers(users, grants);
+    if (!isSaved) throw new SqlError('full', ['user']);
+  }
+
+  get now(): SqlSurroundings {
+    return { ...this.surroundings, database: this.database, skipsReferences: this.skipsReferences };
   }
 
   private perform(statement: Statement): Outcome {
-    const { isMysql } = this.surroundings;
     switch (statement.kind) {
       case 'select': {
         const rows = selected(statement, (name, at) => this.read(name, at), this.now);
@@ -86,32 +103,19 @@ export class SqlSession {
         return { tag: 'USE', count: 0 };
       case 'create-table':
         return this.create(statement);
+      case 'alter-table':
+        return this.alter(statement, this.find(statement.name, statement.at, 'ALTER'));
       case 'drop-table':
-        return this.drop(statement);
-      case 'add-column': {
-        const table = this.find(statement.name, statement.at);
-        const { column } = statement;
-        const usual = column.usual ? evaluate(column.usual, { columns: [], row: [], surroundings: this.now }) : null;
-        const rows = table.rows.map((row) => [...row, usual]);
-        this.put(statement.name, { ...table, columns: [...table.columns, column], rows });
-        return { tag: 'ALTER TABLE', count: 0 };
-      }
       case 'truncate':
-        this.put(statement.name, {
-          ...this.find(statement.name, statement.at),
-          rows: [],
-          ...(isMysql ? { next: 1 } : {}),
-        });
-        return { tag: 'TRUNCATE TABLE', count: 0 };
+        return this.remove(statement);
       case 'insert':
         return this.insert(statement);
-      case 'update': {
-        const { name, at, change, where } = statement;
-        return this.written('UPDATE', name, updated(name, this.find(name, at), change, where, this.now));
-      }
+      case 'update':
       case 'delete': {
-        const { name, at, where } = statement;
-        return this.written('DELETE', name, deleted(name, this.find(name, at), where, this.now));
+        const { kind, name, at, where } = statement;
+        const table = this.find(name, at, kind.toUpperCase());
+        if (where) this.need('SELECT', name);
+        return this.written(kind.toUpperCase(), name, changed(statement, table, this.now));
       }
       case 'user':
       case 'drop-user':
@@ -123,18 +127,29 @@ export class SqlSession {
         return { tag: 'BEGIN', count: 0 };
       case 'commit':
       case 'rollback':
-        if (statement.kind === 'rollback') ({ databases: this.databases, users: this.users } = this.store);
+        if (statement.kind === 'rollback')
+          ({ databases: this.databases, users: this.users, grants: this.privileges.grants } = this.store);
         this.isOpen = false;
         return { tag: statement.kind.toUpperCase(), count: 0 };
       case 'nothing':
-        if (statement.table !== undefined) this.find(statement.table);
+        if (statement.table !== undefined) this.find(statement.table, undefined, 'INDEX');
+        for (const { constraints = [] } of this.databases.get(this.database)?.values() ?? [])
+          if (constraints.some(({ name }) => name && name === statement.index)) this.now.unsimulated(statement.tag);
         return { tag: statement.tag, count: 0 };
     }
   }
 
-  private written(tag: string, name: string, { table, rows }: Written): Done {
-    if (rows.length > 0) this.put(name, table);
-    return { tag: `${tag} ${rows.length}`, count: rows.length };
+  private written(verb: string, name: string, written: Written): Done {
+    const [database, own] = this.where(name);
+    const count = Math.max(written.rows.length, written.former.length);
+    const tables = (count > 0 || verb === 'ALTER') && applied(this.tables(database), own, verb, written, this.now);
+    if (tables) this.databases = new Map(this.databases).set(database, tables);
+    return { tag: `${verb === 'INSERT' ? 'INSERT 0' : verb} ${count}`, count };
+  }
+
+  /** Checks a privilege on an existing table, and returns the table's name in grants. */
+  need(privilege: string, name: string): string {
+    return (this.find(name, undefined, privilege), this.where(name).join('.'));
   }
 
   /** Resolves a table name, which may be qualified with a database in MySQL or a schema in PostgreSQL. */
@@ -145,7 +160,7 @@ export class SqlSession {
     return [this.database, name.replace(/^public\./, '')];
   }
 
-  private tables(database: string): Tables {
+  tables(database: string): Tables {
     const found = this.databases.get(database);
     if (found) return found;
     if (this.names().includes(database)) return new Map();
@@ -157,16 +172,17 @@ export class SqlSession {
     return [...new Set([...this.databases.keys(), ...own])].sort(compareStrings);
   }
 
-  private find(name: string, at?: number): Table {
+  private find(name: string, at?: number, privilege?: string): Table {
     const [database, table] = this.where(name);
     const found = this.tables(database).get(table);
     if (!found && isSystemName(name)) throw new SqlError('unsupported', [name], at);
     if (!found) throw new SqlError('unknown-table', [this.surroundings.isMysql ? `${database}.${table}` : name], at);
+    if (privilege) this.privileges.require(privilege, `${database}.${table}`);
     return found;
   }
 
   private read(name: string, at: number): Pick<Table, 'columns' | 'rows'> {
-    return catalogue(name, this.names(), this.databases, this.users, this.now) ?? this.find(name, at);
+    return catalogue(name, this.names(), this.databases, this.users, this.now) ?? this.find(name, at, 'SELECT');
   }
 
   private put(name: string, table: Table | undefined): void {
@@ -177,11 +193,14 @@ export class SqlSession {
     this.databases = new Map(this.databases).set(database, tables);
   }
 
-  private databaseItself({ kind, name, isLenient }: Statement & { kind: 'create-database' | 'drop-database' }): Done {
+  private databaseItself(statement: Statement & { kind: 'create-database' | 'drop-database' }): Done {
+    const { kind, name, isLenient, owner = this.now.user } = statement;
     if (this.isOpen || this.isOne) throw new SqlError('needs-no-transaction', [kind.replace('-', ' ').toUpperCase()]);
     const isThere = this.names().includes(name);
     const isNew = kind === 'create-database';
     const tag = isNew ? 'CREATE DATABASE' : 'DROP DATABASE';
+    if (isNew && !this.now.isMysql && !statement.isSchema) this.privileges.require('CREATEDB', '*.*');
+    else if (isNew ? this.now.isMysql : isThere) this.privileges.require(isNew ? 'CREATE' : 'DROP', `${name}.*`);
     if (isThere === isNew) {
       if (isLenient)
         return { tag, count: Number(isNew), notes: isNew ? [] : [`database "${name}" does not exist, skipping`] };
@@ -191,48 +210,89 @@ export class SqlSession {
     if (isNew) databases.set(name, new Map());
     else databases.delete(name);
     this.databases = databases;
+    if (isNew) for (const part of ['.*', '/public']) this.privileges.own(owner, name + part);
+    else if (!this.now.isMysql) this.privileges.forget(([, , on]) => on.split(/[./+]/)[0] === name);
     if (!isNew && this.database === name) this.database = '';
     return { tag, count: Number(isNew) };
   }
 
-  private create({ name, columns, isLenient }: Statement & { kind: 'create-table' }): Done {
+  private create(statement: Addition): Done {
+    const { name, tag, isLenient } = statement;
+    const { isMysql, version, user } = this.now;
     const [database, table] = this.where(name);
-    if (!this.tables(database).has(table)) this.put(name, { columns, rows: [], next: 1 });
-    else if (!isLenient) throw new SqlError('table-exists', [table]);
-    else return { tag: 'CREATE TABLE', count: 0, notes: [`relation "${table}" already exists, skipping`] };
-    return { tag: 'CREATE TABLE', count: 0 };
+    const object = `${database}.${table}`;
+    // Before PostgreSQL 15, everyone can create tables in the public schema.
+    if (isMysql || (parseInt(version) >= 15 && !table.includes('.')))
+      this.privileges.require('CREATE', isMysql ? object : `${database}/public`);
+    if (this.tables(database).has(table)) {
+      if (!isLenient) throw new SqlError('table-exists', [table]);
+      return { tag, count: 0, notes: [`relation "${table}" already exists, skipping`] };
+    }
+    this.alter(statement, { columns: [], rows: [], next: 1 });
+    this.privileges.own(user, object);
+    for (const [who, what, on] of this.privileges.grants)
+      if (on === `${database}+`) this.privileges.set(who, [what], object);
+    return { tag, count: 0 };
   }
 
-  private drop({ names, isLenient }: Statement & { kind: 'drop-table' }): Done {
+  /** Adds columns and constraints, which the table's rows must satisfy. */
+  private alter({ name, tag, columns, constraints }: Addition, old: Table): Done {
+    const { now } = this;
+    const [, own] = this.where(name);
+    const sight = sightOf(own, old, [], now);
+    const added = columns.map(({ usual }) => (usual && old.columns[0] ? evaluate(usual, sight) : null));
+    let { next } = old;
+    const fill = (value: Value, i: number): Value => (columns[i].counts && !now.skipsChecks ? next++ : value);
+    const rows = old.rows.map((row) => [...row, ...added.map(fill)]);
+    const table = constrained(own, { ...old, columns: [...old.columns, ...columns], rows, next }, constraints, now);
+    for (const [i, column] of now.skipsChecks || now.isMysql ? [] : table.columns.entries())
+      if (rows.some((row) => row[i] === null)) stored(null, column, own, 0, now);
+    if (now.skipsChecks) this.put(name, table);
+    else this.written('ALTER', name, { table, rows, former: [] });
+    return { tag, count: 0 };
+  }
+
+  /** Drops or truncates tables. */
+  private remove({ kind, tables, cascades }: Statement & { kind: 'drop-table' | 'truncate' }): Done {
+    const { isMysql, skipsReferences } = this.now;
+    const isDrop = kind === 'drop-table';
     const notes: string[] = [];
-    for (const name of names) {
-      const [database, table] = this.where(name);
-      if (this.tables(database).has(table)) this.put(name, undefined);
-      else if (isLenient) notes.push(`table "${table}" does not exist, skipping`);
-      else throw new SqlError('unknown-table', [this.surroundings.isMysql ? `${database}.${table}` : table, 'drop']);
+    const targets = [...tables];
+    for (const { name, at, isLenient } of targets) {
+      const [database, own] = this.where(name);
+      if (isDrop && !this.tables(database).has(own)) {
+        if (!isLenient) throw new SqlError('unknown-table', [isMysql ? `${database}.${own}` : own, 'drop']);
+        notes.push(`table "${own}" does not exist, skipping`);
+        continue;
+      }
+      const table = this.find(name, at, isDrop || isMysql ? 'DROP' : 'TRUNCATE');
+      for (const [child, key] of skipsReferences ? [] : referencesTo(own, this.tables(database))) {
+        if (targets.some((one) => this.where(one.name)[1] === child)) continue;
+        if (!cascades) throw new SqlError(kind, [child, key.name!, '', '', own]);
+        const other = this.find(child);
+        if (isDrop) this.put(child, { ...other, constraints: other.constraints!.filter((one) => one !== key) });
+        else targets.push({ name: child });
+      }
+      this.put(name, isDrop ? undefined : { ...table, rows: [], next: isMysql ? 1 : table.next });
+      if (isDrop && !isMysql) this.privileges.forget(([, , on]) => on === `${database}.${own}`);
     }
-    return { tag: 'DROP TABLE', count: 0, notes };
+    return { tag: isDrop ? 'DROP TABLE' : 'TRUNCATE TABLE', count: 0, notes };
   }
 
   private insert(statement: Statement & { kind: 'insert' }): Outcome {
-    const { name, at, columns, rows, isLenient, returning } = statement;
-    const table = this.find(name, at);
+    const { name, at, rows, returning } = statement;
+    const table = this.find(name, at, 'INSERT');
     const sight = { columns: [], row: [], surroundings: this.now };
     const given =
       'kind' in rows
         ? select(rows, (from, place) => this.read(from, place), this.now).rows
         : rows.map((row) => row.map((value) => (value.kind === 'star' ? undefined : evaluate(value, sight))));
-    const written = inserted(name, table, columns, given, isLenient, this.now);
-    const done = this.written('INSERT 0', name, written);
+    const written = inserted(statement, table, given, this.now);
+    const done = this.written('INSERT', name, written);
     if (returning.length === 0) return done;
-    const own = written.table.columns.map((column: Column) => ({ table: name, ...column }));
-    const shown = returning.flatMap((one) =>
-      one.value.kind === 'star'
-        ? own.map((column) => ({ value: { kind: 'column' as const, name: column.name, at: 0 }, title: column.name }))
-        : [one],
-    );
-    const seen = written.rows.map((row) => shown.map(({ value }) => evaluate(value, { ...sight, columns: own, row })));
-    return { ...rowsOf(shown, own, seen, false), did: done.tag };
+    const from = [{ name, as: name, at: 0 }];
+    const query = { kind: 'select', shown: returning, from, isDistinct: false, groups: [], order: [] } as const;
+    return { ...selected(query, () => ({ ...table, rows: written.rows }), this.now), did: done.tag };
   }
 
   private user(statement: Statement & { kind: 'user' | 'drop-user' }): Done {
@@ -240,31 +300,28 @@ export class SqlSession {
     const isThere = this.users.has(name);
     const isNew = statement.kind === 'user' && statement.isNew;
     const tag = `${isNew ? 'CREATE' : statement.kind === 'user' ? 'ALTER' : 'DROP'} ROLE`;
+    const options = statement.kind === 'user' ? statement.options : [];
+    const attributes = options.flatMap((word) => [...word.matchAll(/^(NO)?(SUPERUSER|CREATEDB|CREATEROLE|LOGIN)$/g)]);
+    if (name !== this.now.user || attributes.length > 0) this.privileges.require('CREATE USER', '*.*');
     if (isThere === isNew) {
       if (isLenient) return { tag, count: 0 };
       throw new SqlError(isNew ? 'user-exists' : 'unknown-user', [name, tag.split(' ')[0]]);
     }
     const users = new Map(this.users);
-    if (statement.kind === 'drop-user') users.delete(name);
-    else if (isNew || statement.password !== undefined) users.set(name, statement.password ?? '');
+    for (const [, no, attribute] of attributes)
+      this.privileges.set(name, [attribute.replace('LOGIN', 'NOLOGIN')], '*.*', !no !== (attribute === 'LOGIN'));
+    if (statement.kind === 'drop-user' && users.delete(name)) this.privileges.forget(([who]) => who === name);
+    if (statement.kind === 'user') users.set(name, statement.password ?? users.get(name) ?? '');
     this.users = users;
     return { tag, count: 0 };
   }
 
   private show({ what, name }: Statement & { kind: 'show' }): Rows {
-    if (what === 'databases')
-      return textRows(
-        ['Database'],
-        this.names().map((one) => [one]),
-      );
-    if (what === 'tables') {
-      const database = name ?? this.database;
-      if (database === '') throw new SqlError('no-database-chosen');
-      return textRows(
-        [`Tables_in_${database}`],
-        [...this.tables(database).keys()].sort(compareStrings).map((one) => [one]),
-      );
-    }
+    const list = (title: string, names: Iterable<string>): Rows => textRows([title], [...names].sort(compareStrings));
+    const database = name ?? this.database;
+    if (what === 'databases') return list('Database', this.names());
+    if (database === '') throw new SqlError('no-database-chosen');
+    if (what === 'tables') return list(`Tables_in_${database}`, this.tables(database).keys());
     const { columns } = this.find(name!);
     return textRows(
       ['Field', 'Type', 'Null', 'Key', 'Default', 'Extra'],

@@ -1,4 +1,5 @@
 import { splitNames } from '../../contracts/support.ts';
+import { isGrant } from './grant.ts';
 import type { Outcome, SqlSession } from './session.ts';
 import { SqlError } from './syntax.ts';
 
@@ -16,6 +17,9 @@ const MISREAD = /^((create|drop)\s+schema\b|\\\S)/i;
 const LOCAL_ACCOUNT = /^create\s+user\b[^@]*@(?!['"`]%['"`])/i;
 const LABEL = /^\\\w+|^((create|alter|drop)\s+(or\s+replace\s+|unique\s+|materialized\s+)?)?[a-z]+/i;
 const TABLE = /\b(?:into|update|table|from)\s+([^\s(]+)/i;
+/** A statement that gives a table a rule for its rows. */
+const RULE =
+  /^(?:create\s+(?:or\s+replace\s+|constraint\s+|definer\S*\s+)*(?:trigger|policy|unique\s+index|rule\b[^]*?\bon)\b[^]*?\b(?:on|to)|alter\s+table)(?:\s+(?:only|if\s+exists))*\s+([\w."`]+)/i;
 
 const wordsIn = (text: string): readonly string[] => text.toLowerCase().match(/[\w-]+/g) ?? [];
 const isAmong = (words: ReadonlySet<string>, name: string): boolean => words.has(wordsIn(name).at(-1) ?? '');
@@ -32,22 +36,22 @@ export class SkippedSql {
   /** Names that may be free in the real server, although they're taken here. */
   private readonly freed = new Set<string>();
   private mayAffectAll = false;
-  private readonly isMysql: boolean;
-
-  constructor(isMysql: boolean) {
-    this.isMysql = isMysql;
-  }
 
   /** Returns undefined if the statement is skipped. Throws SqlError if the real server would fail too. */
   run(session: SqlSession, sql: string): Outcome | undefined {
-    if (this.isMysql && LOCAL_ACCOUNT.test(sql)) for (const word of wordsIn(sql)) this.freed.add(word);
+    const { isMysql } = session.now;
+    if (isMysql && LOCAL_ACCOUNT.test(sql)) for (const word of wordsIn(sql)) this.freed.add(word);
     try {
-      if (this.isMysql || !MISREAD.test(sql)) return session.run(sql);
+      if (isMysql || !MISREAD.test(sql)) return session.run(sql);
     } catch (error) {
-      if (!(error instanceof SqlError) || this.isCertain(error, sql)) throw error;
+      if (!(error instanceof SqlError) || this.isCertain(error, sql, isMysql)) throw error;
     }
     const label = LABEL.exec(sql)?.[0].replace(/\s+/g, ' ') ?? 'SQL';
     this.labels.add(label.startsWith('\\') ? label : label.toUpperCase());
+    const [head = '', table] = RULE.exec(sql) ?? [];
+    const on = head.toUpperCase().match(/\b(INSERT|UPDATE|DELETE)\b/g) ?? undefined;
+    const rule = { kind: 'unsupported', name: `the effect of ${label.toUpperCase()}`, columns: [], verbs: on } as const;
+    if (table && (session.database || table.includes('.'))) session.addUnsupported(table.replace(/["`]/g, ''), rule);
     this.mayAffectAll ||= INDIRECT.test(sql);
     for (const word of wordsIn(sql)) this.mentioned.add(word);
     if (/\b(drop|rename)\b/i.test(sql)) for (const word of wordsIn(sql)) this.freed.add(word);
@@ -65,10 +69,11 @@ export class SkippedSql {
     return this.mayAffectAll || names.some((name) => isAmong(this.mentioned, name));
   }
 
-  private isCertain({ kind, names, at }: SqlError, sql: string): boolean {
+  private isCertain({ kind, names, at }: SqlError, sql: string, isMysql: boolean): boolean {
     const [name = ''] = names;
     // Both branches of an `\if` run here.
     if (this.labels.has('\\if')) return false;
+    if (isGrant(sql) && kind !== 'unknown-user') return false;
     const isTaken = !isAmong(this.freed, name) && !/^create\s+(or\s+replace|temporary)\b/i.test(sql);
     const isUnaffected = !this.mayAffect([name, TABLE.exec(sql)?.[1] ?? '']);
     switch (kind) {
@@ -87,7 +92,7 @@ export class SkippedSql {
         return isUnaffected && at === undefined;
       case 'unknown-user':
       case 'needs-no-transaction':
-        return isUnaffected && !this.isMysql && !/^(all|current_user|session_user)$/.test(name);
+        return isUnaffected && !isMysql && !/^(all|current_user|session_user)$/.test(name);
       case 'duplicate':
         // MySQL replaces 0 with the next auto-increment value.
         return isUnaffected && names[3] !== '0';
@@ -95,6 +100,8 @@ export class SkippedSql {
       case 'no-database-chosen':
       case 'null':
         return isUnaffected;
+      case 'orphan':
+        return this.labels.size === 0 && !isMysql;
       case 'count':
         return isUnaffected && /\)\s*values\b/i.test(sql);
       default:

@@ -21,7 +21,10 @@ function server(isMysql: boolean, random: () => number = () => 0): (sql: string)
   const place = { folder: '/data', ending: '.table', marker: 'here', users: '/data/users' };
   const store = new SqlStore(files as never, place);
   store.save(new Map([['shop', new Map()]]));
+  store.saveUsers(new Map([['root', '']]));
   const surroundings = {
+    isAdministrator: true,
+    unsimulated: () => {},
     isMysql,
     version: '8.4.7',
     host: 'db',
@@ -83,7 +86,10 @@ test('PostgreSQL reads names and types in its own way', () => {
   run('CREATE TABLE "Goods" (id serial primary key, Price numeric(6,2), good boolean)');
   expect(run('SELECT * FROM Goods')).toBe('ERROR:  relation "goods" does not exist');
   expect(run(`INSERT INTO "Goods" (price, good) VALUES (1, 'yes'), ('2.5', true)`)).toBe('INSERT 0 2');
-  expect(run('SELECT PRICE, good FROM "Goods" WHERE good')).toEqual([['2.50', 't']]);
+  expect(run('SELECT PRICE, good FROM "Goods" WHERE good')).toEqual([
+    ['1.00', 't'],
+    ['2.50', 't'],
+  ]);
   expect(run('SELECT 7 / 2, 1 / 0')).toBe('ERROR:  division by zero');
 });
 
@@ -95,19 +101,17 @@ test.each([
   "INSERT INTO t VALUES ('",
   'SELECT',
 ])('refuses what would never end: %.30s', (sql) => {
-  expect(() => parseStatement(sql, true)).toThrow(SqlError);
+  expect(() => parseStatement(sql, { isMysql: true })).toThrow(SqlError);
 });
 
 test.each([
-  ['ALTER TABLE t ADD CONSTRAINT one UNIQUE (a)', 'ALTER TABLE ADD CONSTRAINT'],
-  ['ALTER TABLE t ADD PRIMARY KEY (a)', 'ALTER TABLE ADD PRIMARY'],
-  ['ALTER TABLE t ADD CHECK (a > 0)', 'ALTER TABLE ADD CHECK'],
+  ['ALTER TABLE t DROP CONSTRAINT one', 'ALTER TABLE DROP'],
   ['ALTER DATABASE shop RENAME TO store', 'ALTER DATABASE'],
   ['ALTER USER root RENAME TO admin', 'ALTER USER RENAME'],
-  ['CREATE UNIQUE INDEX one ON t (a)', 'CREATE UNIQUE INDEX'],
+  ['CREATE UNIQUE INDEX one ON t (lower(b))', 'CREATE UNIQUE INDEX'],
   ['CREATE EXTENSION pgcrypto', 'CREATE EXTENSION'],
   ['DROP VIEW v', 'DROP VIEW'],
-  ['REVOKE ALL ON t FROM root', 'REVOKE'],
+  ['REVOKE SELECT (a) ON t FROM root', 'this form of REVOKE'],
   ['SET foreign_key_checks = 0, autocommit = 0', 'SET AUTOCOMMIT'],
   ['SELECT row_number() OVER (ORDER BY a) FROM t', 'OVER'],
   ["SELECT a FROM t WHERE b ~ '^x'", 'the ~ operator'],

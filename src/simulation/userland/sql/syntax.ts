@@ -1,3 +1,5 @@
+import type { Objection } from './postgres-words.ts';
+
 /** A value in a table. Fixed-point numbers are stored as their printed strings. */
 export type Value = string | number | boolean | null;
 
@@ -20,7 +22,6 @@ export type Expression =
       readonly left: Expression;
       readonly right: Expression;
     }
-  | { readonly kind: 'in'; readonly of: Expression; readonly list: readonly Expression[] }
   | { readonly kind: 'is-null'; readonly of: Expression }
   | {
       readonly kind: 'case';
@@ -32,12 +33,26 @@ export interface Column {
   readonly name: string;
   /** Lowercase, including the size: `varchar(50)`. */
   readonly type: string;
-  readonly isRequired: boolean;
-  readonly isKey: boolean;
-  readonly isUnique: boolean;
+  readonly isRequired?: boolean;
+  /** Whether the column alone is the primary key. */
+  readonly isKey?: boolean;
+  readonly isUnique?: boolean;
   /** Whether the column auto-increments. */
-  readonly counts: boolean;
+  readonly counts?: boolean;
   readonly usual?: Expression;
+  readonly onUpdate?: Expression;
+}
+
+export interface Constraint {
+  /** The suffix of its name in PostgreSQL, or `unsupported` for a rule that can't be checked, such as a trigger. */
+  readonly kind: 'pkey' | 'key' | 'fkey' | 'check' | 'unsupported';
+  readonly name?: string;
+  readonly columns: readonly string[];
+  readonly condition?: Expression;
+  /** What a foreign key refers to, and its actions for `DELETE` and `UPDATE`. */
+  readonly parent?: { table: string; columns?: readonly string[]; actions: Record<string, string | undefined> };
+  /** The statements that an unsupported rule applies to, if not `INSERT` and `UPDATE`. */
+  readonly verbs?: readonly string[];
 }
 
 /** An item in a select list. `title` is its source text. */
@@ -71,74 +86,35 @@ export interface Select {
 
 export type Change = readonly (readonly [column: string, value: Expression])[];
 
+/** The table, database or user that a statement is about. `isLenient` stands for `IF EXISTS` and the like. */
+interface Target {
+  readonly name: string;
+  readonly at?: number;
+  readonly isLenient?: boolean;
+}
+
+type Definitions = { readonly columns: readonly Column[]; readonly constraints: readonly Constraint[] };
+
 export type Statement =
   | Select
-  | { readonly kind: 'create-database' | 'drop-database'; readonly name: string; readonly isLenient: boolean }
+  | (Target & { readonly kind: 'create-database' | 'drop-database'; readonly owner?: string; isSchema?: boolean })
   | { readonly kind: 'use'; readonly name: string }
-  | {
-      readonly kind: 'create-table';
-      readonly name: string;
-      readonly isLenient: boolean;
-      readonly columns: readonly Column[];
-    }
-  | { readonly kind: 'drop-table'; readonly names: readonly string[]; readonly isLenient: boolean }
-  | { readonly kind: 'add-column'; readonly name: string; readonly at: number; readonly column: Column }
-  | { readonly kind: 'truncate'; readonly name: string; readonly at: number }
-  | {
+  | (Target & { readonly kind: 'drop-user' })
+  | (Target & Definitions & { readonly kind: 'create-table' | 'alter-table'; readonly tag: string })
+  | { readonly kind: 'drop-table' | 'truncate'; readonly tables: readonly Target[]; readonly cascades: boolean }
+  | (Target & {
       readonly kind: 'insert';
-      readonly name: string;
-      readonly at: number;
       readonly columns?: readonly string[];
       readonly rows: readonly (readonly Expression[])[] | Select;
-      /** Whether rows that already exist are skipped. */
-      readonly isLenient: boolean;
       readonly returning: readonly Shown[];
-    }
-  | {
-      readonly kind: 'update';
-      readonly name: string;
-      readonly at: number;
-      readonly change: Change;
-      readonly where?: Expression;
-    }
-  | { readonly kind: 'delete'; readonly name: string; readonly at: number; readonly where?: Expression }
-  | {
-      readonly kind: 'user';
-      readonly name: string;
-      readonly password?: string;
-      readonly isNew: boolean;
-      readonly isLenient: boolean;
-    }
-  | { readonly kind: 'drop-user'; readonly name: string; readonly isLenient: boolean }
+    })
+  | (Target & { readonly kind: 'update' | 'delete'; readonly change: Change; readonly where?: Expression })
+  /** `options` are in capital letters, such as `CREATEDB`. */
+  | (Target & { readonly kind: 'user'; readonly password?: string; readonly isNew: boolean; options: string[] })
   | { readonly kind: 'show'; readonly what: 'databases' | 'tables' | 'columns'; readonly name?: string }
   | { readonly kind: 'begin' | 'commit' | 'rollback' }
   /** Succeeds without a change, provided that `table` exists. `tag` is in capital letters. */
-  | { readonly kind: 'nothing'; readonly tag: string; readonly table?: string };
-
-/** The kinds of SQL errors. Each server formats them in its own wording. */
-export type Objection =
-  | 'syntax'
-  | 'unsupported'
-  | 'no-database-chosen'
-  | 'unknown-database'
-  | 'database-exists'
-  | 'unknown-table'
-  | 'table-exists'
-  | 'unknown-column'
-  | 'unknown-function'
-  | 'duplicate'
-  | 'null'
-  | 'no-value'
-  | 'count'
-  | 'too-long'
-  | 'not-a-number'
-  | 'full'
-  | 'too-much'
-  | 'user-exists'
-  | 'unknown-user'
-  | 'needs-no-transaction'
-  | 'not-grouped'
-  | 'division';
+  | { readonly kind: 'nothing'; readonly tag: string; readonly table?: string; readonly index?: string };
 
 export class SqlError extends Error {
   readonly kind: Objection;

@@ -1,20 +1,5 @@
 import type { SqlSurroundings } from './functions.ts';
-import type { Column, Value } from './syntax.ts';
 import type { Databases, Table } from './tables.ts';
-
-const column = (name: string): Column => ({
-  name,
-  type: 'text',
-  isRequired: false,
-  isKey: false,
-  isUnique: false,
-  counts: false,
-});
-
-const of = (names: readonly string[], rows: readonly (readonly Value[])[]): Pick<Table, 'columns' | 'rows'> => ({
-  columns: names.map(column),
-  rows,
-});
 
 /** Returns a system catalog table, or undefined if there is none with that name. */
 export function catalogue(
@@ -28,36 +13,16 @@ export function catalogue(
   const tables = (isMysql ? [...all] : [['public', all.get(database) ?? new Map()] as const]).flatMap(([schema, own]) =>
     [...own.keys()].map((table) => [schema, table]),
   );
-  switch (name.toLowerCase().replace(/^pg_catalog\./, '')) {
-    case 'information_schema.tables':
-      return of(['table_schema', 'table_name'], tables);
-    case 'information_schema.schemata':
-      return of(['schema_name'], isMysql ? databases.map((one) => [one]) : [['public'], ['information_schema']]);
-    case 'mysql.user':
-      return isMysql
-        ? of(
-            ['Host', 'User'],
-            people.map((one) => [one === 'root' ? 'localhost' : '%', one]),
-          )
-        : undefined;
-    case 'pg_database':
-      return isMysql
-        ? undefined
-        : of(
-            ['datname'],
-            databases.map((one) => [one]),
-          );
-    case 'pg_tables':
-      return isMysql ? undefined : of(['schemaname', 'tablename'], tables);
-    case 'pg_user':
-    case 'pg_roles':
-      return isMysql
-        ? undefined
-        : of(
-            [name.endsWith('user') ? 'usename' : 'rolname'],
-            people.map((one) => [one]),
-          );
-    default:
-      return undefined;
-  }
+  const catalogs = new Map<string | false, readonly [titles: string, rows: readonly (string | string[])[]]>([
+    ['information_schema.tables', ['table_schema table_name', tables]],
+    ['information_schema.schemata', ['schema_name', isMysql ? databases : ['public', 'information_schema']]],
+    [isMysql && 'mysql.user', ['Host User', people.map((one) => [one === 'root' ? 'localhost' : '%', one])]],
+    [!isMysql && 'pg_database', ['datname', databases]],
+    [!isMysql && 'pg_tables', ['schemaname tablename', tables]],
+    [!isMysql && 'pg_user', ['usename', people]],
+    [!isMysql && 'pg_roles', ['rolname', people]],
+  ]);
+  const [titles, rows] = catalogs.get(name.toLowerCase().replace(/^pg_catalog\./, '')) ?? [];
+  const columns = titles?.split(' ').map((title) => ({ name: title, type: 'text' }));
+  return columns && rows && { columns, rows: rows.map((row) => [row].flat()) };
 }

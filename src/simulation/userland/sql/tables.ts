@@ -1,7 +1,8 @@
 import type { ProgramFiles } from '../../contracts/programs.ts';
 import { savedIn, sealed } from '../images/saved.ts';
 import { parentOf } from '../shell/world.ts';
-import type { Column, Value } from './syntax.ts';
+import type { Grant } from './privileges.ts';
+import type { Column, Constraint, Value } from './syntax.ts';
 import { NO_SPACE } from '../../contracts/no-space.ts';
 import type { Leniency } from '../../contracts/leniency.ts';
 
@@ -9,6 +10,7 @@ export type Row = readonly Value[];
 
 export interface Table {
   readonly columns: readonly Column[];
+  readonly constraints?: readonly Constraint[];
   readonly rows: readonly Row[];
   /** The next auto-increment value. */
   readonly next: number;
@@ -33,7 +35,9 @@ export const MOST_LETTERS = 4_000_000;
 /** A server's databases. They're stored on its container's disk and last as long as that does. */
 export class SqlStore {
   databases: Databases;
+  /** Passwords by user. The first user is the administrator that the image creates. */
   users: ReadonlyMap<string, string>;
+  grants: readonly Grant[];
   private readonly files: ProgramFiles;
   private readonly place: TablePlace;
   private readonly leniency: Leniency;
@@ -47,6 +51,7 @@ export class SqlStore {
     );
     this.databases = new Map(names.map((name) => [name, this.read(name)]));
     this.users = new Map(savedIn<[string, string][]>(files, place.users) ?? []);
+    this.grants = savedIn<Grant[]>(files, `${place.users}.grants`) ?? [];
   }
 
   private read(database: string): Tables {
@@ -82,10 +87,11 @@ export class SqlStore {
   }
 
   /** Returns false if the disk is full. */
-  saveUsers(users: ReadonlyMap<string, string>): boolean {
+  saveUsers(users: ReadonlyMap<string, string>, grants = this.grants): boolean {
     this.files.makeDirectory(parentOf(this.place.users));
     if (!this.writes(this.place.users, sealed([...users]))) return false;
-    this.users = users;
+    if (grants !== this.grants && !this.writes(`${this.place.users}.grants`, sealed(grants))) return false;
+    [this.users, this.grants] = [users, grants];
     return true;
   }
 

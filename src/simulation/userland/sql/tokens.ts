@@ -32,20 +32,13 @@ export function tokensOf(script: string, isMysql: boolean): readonly Token[] {
       continue;
     }
     if (rest === '') break;
-    const [kind, found] = next(rest);
+    const [kind, pattern] = patterns.find(([, one]) => one.test(rest))!;
+    const [found] = pattern.exec(rest)!;
     tokens.push(token(isMysql && found.startsWith('"') ? 'text' : kind, found, at));
     at += found.length;
   }
   tokens.push({ kind: 'end', text: '', at, end: at });
   return tokens;
-}
-
-function next(rest: string): readonly [Token['kind'], string] {
-  for (const [kind, pattern] of patterns) {
-    const found = pattern.exec(rest);
-    if (found) return [kind, found[0]];
-  }
-  return ['sign', rest[0]];
 }
 
 const escapes: Readonly<Record<string, string>> = { n: '\n', t: '\t', r: '\r', '0': '\0' };
