@@ -153,7 +153,7 @@ class Parser extends TableParser {
     const isLenient = this.accept('if', 'not', 'exists') || this.accept('if', 'exists');
     const name = this.person();
     const refused = ['rename', 'set', 'account', 'valid', this.dialect.skipsChecks ? 'nologin' : 'in'];
-    const options: string[] = [];
+    const options = isNew && this.tokens[1].text.toLowerCase() === 'role' ? ['NOLOGIN'] : [];
     let password: string | undefined;
     while (this.next.kind !== 'end' && !this.is(';')) {
       if (refused.some((word) => this.is(word))) this.rejectWord(isNew ? 'CREATE USER' : 'ALTER USER');

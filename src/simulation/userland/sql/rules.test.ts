@@ -58,6 +58,9 @@ reader | ALTER USER reader PASSWORD 'new' | ALTER ROLE
 postgres | GRANT ALL ON SCHEMA public TO reader; ALTER TABLE parts OWNER TO reader | ALTER TABLE
 postgres | ALTER DEFAULT PRIVILEGES IN SCHEMA public GRANT SELECT, INSERT ON TABLES TO reader; CREATE TABLE later (a int) | CREATE TABLE
 reader | CREATE TABLE mine (a int); INSERT INTO mine VALUES (1); INSERT INTO later VALUES (1); DROP TABLE parts | DROP TABLE
+postgres | CREATE ROLE team; CREATE ROLE kim LOGIN | CREATE ROLE
+team | SELECT 1 | role "team" is not permitted to log in
+kim | SELECT 1 | 1
 postgres | DROP TABLE users CASCADE; INSERT INTO pairs VALUES (99, 1) | INSERT 0 1
 `;
 
@@ -67,6 +70,7 @@ postgres | CREATE TABLE odd (a text CHECK (ascii(a) > 1)); INSERT INTO odd VALUE
 postgres | CREATE TABLE odd (a date); INSERT INTO odd VALUES ('2025-13-01') | the date '2025-13-01' is not supported
 postgres | CREATE UNIQUE INDEX one ON later (a); DROP INDEX one | DROP INDEX is not supported
 postgres | REVOKE CONNECT ON DATABASE postgres FROM reader | this form of REVOKE is not supported
+postgres | CREATE TABLE odd (a jsonb); INSERT INTO odd VALUES ('{}'), ('{') | not valid JSON is not supported
 postgres | BEGIN | spans requests is not supported
 `;
 

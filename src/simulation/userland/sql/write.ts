@@ -1,3 +1,4 @@
+import { readJson } from '../../apimachinery/json-syntax.ts';
 import { compareValues, evaluate, isTrue, type Sight } from './evaluate.ts';
 import type { SqlSurroundings } from './functions.ts';
 import { isNumeric } from './printed.ts';
@@ -119,6 +120,7 @@ export function stored(value: Value, column: Column, table: string, at: number, 
 function isValid(text: string, type: string, { isMysql, unsimulated }: SqlSurroundings): boolean {
   if (/^(date|timestamp)/.test(type) && !/^\d{4}-(0?[1-9]|1[0-2])-(0?[1-9]|[12]\d|3[01])(?!\d)/.test(text))
     unsimulated(`the date '${text}'`);
+  if (type.startsWith('json') && !('value' in readJson(text))) unsimulated('text that is not valid JSON');
   if (type.startsWith('enum(')) return `,${type.slice(5, -1)},`.toLowerCase().includes(`,${text.toLowerCase()},`);
   if (type.startsWith('bool')) return isMysql || /^(t|true|y|yes|on|1|f|false|n|no|off|0)$/i.test(text);
   if (type === 'uuid') return /^\{?([\da-f]{4}-?){8}\}?$/i.test(text);
