@@ -99,6 +99,9 @@ const examples: Readonly<Record<string, Example>> = {
   '9: SQL constraints and privileges': succeeds(
     `kubectl exec db -- sh -c 'psql -U postgres -c "create user u; create table c (a int check (a > 0))"; psql -U u postgres -c "insert into c values (0)"'`,
   ),
+  '9: a flag whose opposite would happen': succeeds(
+    'kubectl create cm kept --dry-run=client -o yaml | kubectl apply --overwrite=false -f -',
+  ),
   '3: an unsupported script': {
     setup: 'kubectl run script --image=python:3 -- sleep 1d',
     ...succeeds('kubectl exec script -- python -c "import asyncio"'),

@@ -20,19 +20,17 @@ export const kubectlFlags = new Support({
     'v vmodule': 'nothing more is logged',
     [`apply/cascade apply/grace-period apply/timeout apply/wait replace/cascade replace/grace-period replace/timeout
       replace/wait run/timeout`]: 'objects are deleted as they are without it',
-    'apply/overwrite': "the manifest's values overwrite those in the cluster",
     [`attach/pod-running-timeout cluster-info/dump/pod-running-timeout exec/pod-running-timeout logs/pod-running-timeout
       port-forward/pod-running-timeout scale/timeout`]: "kubectl doesn't wait",
     'explain/output': 'the output is in the plaintext format',
-    'diff/prune': "objects that would be pruned aren't listed",
     'expose/override-type': 'the overrides are a strategic merge patch',
     [`match-server-version profile profile-output warnings-as-errors windows-line-endings config/set/set-raw-bytes
       config/view/merge cp/no-preserve edit/save-config exec/filename exec/kustomize exec/recursive expose/node-port
-      logs/ignore-errors run/leave-stdin-open set/selector/resource-version wait/local`]: 'it has no effect',
+      logs/ignore-errors run/leave-stdin-open wait/local`]: 'it has no effect',
   },
   unsupported: {
     [`apply/applyset debug/custom delete/interactive edit/output-patch kustomize/enable-helm proxy/api-prefix
-      proxy/unix-socket proxy/www`]: "the command doesn't run",
+      proxy/unix-socket proxy/www apply/overwrite diff/prune set/selector/resource-version`]: "the command doesn't run",
   },
 });
 

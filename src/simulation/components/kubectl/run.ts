@@ -98,9 +98,10 @@ function* printHelp(session: Session, command: Command, path: string): Process<v
   session.line((yield* rareCommandsModule.load()).helpOf(command, path));
 }
 
-function checkSimulated({ context }: Session, command: Command, path: string, { flags }: ParsedLine): void {
+function checkSimulated({ context, leniency }: Session, command: Command, path: string, { flags }: ParsedLine): void {
   for (const [name, flag] of new Map([...globalFlags, ...(command.flags ?? [])].map((one) => [one.name, one]))) {
     if (!flags.changed(name) || flags.text(name) === flag.fallback) continue;
+    if (!refuses(leniency, 9) && /^(overwrite|prune|resource-version)$/.test(name)) continue;
     const { status, note } = flagVerdict(path, flag);
     if (status === 'unsupported') fail(`--${name} is not simulated. Run the command without it.`);
     if (note) context.onNote?.(note);
