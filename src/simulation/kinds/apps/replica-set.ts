@@ -90,20 +90,15 @@ function validateUpdate(set: Typed<ReplicaSet>, old: Typed<ReplicaSet>, release?
   return errors;
 }
 
-const counts = [
-  'replicas',
-  'fullyLabeledReplicas',
-  'readyReplicas',
-  'availableReplicas',
-  'observedGeneration',
-] as const;
+const partCounts = ['fullyLabeledReplicas', 'readyReplicas', 'availableReplicas'] as const;
+const counts = ['replicas', ...partCounts, 'observedGeneration'] as const;
 
 /** Source: kubernetes v1.32 pkg/apis/apps/validation, ValidateReplicaSetStatus. */
 function validateStatus(set: Typed<ReplicaSet>): FieldError[] {
   const place = path('status');
   const status: ReplicaSetStatus = set.status ?? { replicas: 0 };
   const errors = counts.flatMap((field) => nonNegative(status[field], place.child(field)));
-  for (const field of ['fullyLabeledReplicas', 'readyReplicas', 'availableReplicas'] as const) {
+  for (const field of partCounts) {
     if ((status[field] ?? 0) > status.replicas)
       errors.push(invalid(place.child(field), status[field], 'cannot be greater than status.replicas'));
   }

@@ -157,22 +157,15 @@ function validateRetention(spec: StatefulSetSpec, place: Path): FieldError[] {
   );
 }
 
-const counts = [
-  'replicas',
-  'readyReplicas',
-  'currentReplicas',
-  'updatedReplicas',
-  'availableReplicas',
-  'observedGeneration',
-  'collisionCount',
-] as const;
+const partCounts = ['readyReplicas', 'currentReplicas', 'updatedReplicas', 'availableReplicas'] as const;
+const counts = ['replicas', ...partCounts, 'observedGeneration', 'collisionCount'] as const;
 
 /** Source: kubernetes v1.32 pkg/apis/apps/validation, ValidateStatefulSetStatus. */
 export function validateStatefulSetStatus(set: Typed<StatefulSet>, old: Typed<StatefulSet>): FieldError[] {
   const place = path('status');
   const status: StatefulSetStatus = set.status ?? { replicas: 0 };
   const errors = counts.flatMap((field) => nonNegative(status[field], place.child(field)));
-  for (const field of ['readyReplicas', 'currentReplicas', 'updatedReplicas', 'availableReplicas'] as const) {
+  for (const field of partCounts) {
     if ((status[field] ?? 0) > status.replicas)
       errors.push(invalid(place.child(field), status[field], 'cannot be greater than status.replicas'));
   }

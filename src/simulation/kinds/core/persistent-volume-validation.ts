@@ -23,17 +23,10 @@ import { validateNodeSelector } from './node/selector-validation.ts';
 import { noBacksteps } from './pod/validate-paths.ts';
 import { canonical, goResourceList, isNegativeQuantity, isPositiveQuantity, wholeUnits } from './resources.ts';
 import {
-  validateAzureDisk,
+  sharedVolumeRules,
   validateCinder,
   validateCsiDriverName,
-  validateFc,
-  validateFlex,
-  validateFlocker,
-  validateHostPath,
   validateIscsi,
-  validateNfs,
-  validatePartition,
-  validateQuobyte,
   validateStorageOs,
 } from './volume-validation.ts';
 import { type PersistentVolumeType, persistentVolumeTypes, sourceFields } from './persistent-volume.ts';
@@ -102,55 +95,29 @@ function validateSource(spec: PersistentVolumeSpec, name: string): FieldError[] 
 }
 
 function validateType(spec: PersistentVolumeSpec, type: PersistentVolumeType, name: string): FieldError[] {
-  const rule = rules[type] as (source: unknown, spec: PersistentVolumeSpec, name: string) => FieldError[];
-  return rule(spec[type], spec, name);
+  return (rules[type] as Rule<unknown>)(spec[type]!, at, spec, name);
 }
 
-type Rule<K extends PersistentVolumeType> = (
-  source: NonNullable<PersistentVolumeSpec[K]>,
-  spec: PersistentVolumeSpec,
-  name: string,
-) => FieldError[];
+type Rule<Given> = (source: NonNullable<Given>, specAt: Path, spec: PersistentVolumeSpec, name: string) => FieldError[];
 
 const inNamespace = ['name', 'namespace'] as const;
 const tooLongForIscsi =
   'Total length of <volume name>:<iscsi.targetPortal> must be under 64 characters if iscsi.initiatorName is specified.';
 
-const rules: { readonly [K in PersistentVolumeType]: Rule<K> } = {
-  hostPath: (source) => validateHostPath(source, at.child('hostPath')),
-  gcePersistentDisk: (source) => [
-    ...requiredFields(source, ['pdName'], at.child('persistentDisk')),
-    ...validatePartition(source.partition, at.child('persistentDisk')),
-  ],
-  awsElasticBlockStore: (source) => [
-    ...requiredFields(source, ['volumeID'], at.child('awsElasticBlockStore')),
-    ...validatePartition(source.partition, at.child('awsElasticBlockStore')),
-  ],
-  glusterfs: (source) => requiredFields(source, ['endpoints', 'path'], at.child('glusterfs')),
-  flocker: (source) => validateFlocker(source, at.child('flocker')),
-  nfs: (source) => validateNfs(source, at.child('nfs')),
-  rbd: (source) => requiredFields(source, ['monitors', 'image'], at.child('rbd')),
-  quobyte: (source) => validateQuobyte(source, at.child('quobyte')),
-  cephfs: (source) => requiredFields(source, ['monitors'], at.child('cephfs')),
-  iscsi: (source, _spec, name) => [
+const rules: { readonly [K in PersistentVolumeType]: Rule<PersistentVolumeSpec[K]> } = {
+  ...sharedVolumeRules,
+  iscsi: (source, _at, _spec, name) => [
     ...validateIscsi(source, at.child('iscsi'), 'must be valid format'),
     ...(source.initiatorName != null && `${name}:${source.targetPortal}`.length > 64
       ? [invalid(at.child('iscsi', 'targetportal'), source.targetPortal, tooLongForIscsi)]
       : []),
   ],
   cinder: (source) => validateCinder(source, at.child('cinder'), inNamespace),
-  fc: (source) => validateFc(source, at.child('fc')),
-  flexVolume: (source) => validateFlex(source, at.child('flexVolume')),
   azureFile: (source) => [
     ...requiredFields(source, ['secretName', 'shareName'], at.child('azureFile')),
     ...(source.secretNamespace === '' ? [required(at.child('azureFile', 'secretNamespace'), '')] : []),
   ],
-  vsphereVolume: (source) => requiredFields(source, ['volumePath'], at.child('vsphereVolume')),
-  photonPersistentDisk: (source) => requiredFields(source, ['pdID'], at.child('photonPersistentDisk')),
-  portworxVolume: (source) => requiredFields(source, ['volumeID'], at.child('portworxVolume')),
-  azureDisk: (source) => validateAzureDisk(source, at.child('azureDisk')),
-  scaleIO: (source) => requiredFields(source, ['gateway', 'system', 'volumeName'], at.child('scaleIO')),
-  local: (source, spec) => [
+  local: (source, _at, spec) => [
     ...(source.path ? noBacksteps(source.path, at.child('local', 'path')) : [required(at.child('local', 'path'), '')]),
     ...(spec.nodeAffinity ? [] : [required(at.child('nodeAffinity'), 'Local volume requires node affinity')]),
   ],

@@ -6,6 +6,7 @@ import type {
   ISCSIVolumeSource,
   NFSVolumeSource,
   QuobyteVolumeSource,
+  Volume,
 } from 'kubernetes-types/core/v1.d.ts';
 import { goText, invalid, notSupported, required, tooLong } from '../../apimachinery/field.ts';
 import type { FieldError, Path } from '../../apimachinery/field.ts';
@@ -16,6 +17,34 @@ import { noBacksteps } from './pod/validate-paths.ts';
 
 // Validation of the volume sources that pods and PersistentVolumes share. Source of all validators in this file:
 // kubernetes v1.32 pkg/apis/core/validation, validate…VolumeSource.
+
+type Rules = { readonly [K in keyof Volume]?: (source: NonNullable<Volume[K]>, at: Path) => FieldError[] };
+
+/** The sources whose rules are the same in both. `at` is the path of the pod's volume or the PersistentVolume's spec. */
+export const sharedVolumeRules = {
+  hostPath: (source, at) => validateHostPath(source, at.child('hostPath')),
+  gcePersistentDisk: (source, at) => [
+    ...requiredFields(source, ['pdName'], at.child('persistentDisk')),
+    ...validatePartition(source.partition, at.child('persistentDisk')),
+  ],
+  awsElasticBlockStore: (source, at) => [
+    ...requiredFields(source, ['volumeID'], at.child('awsElasticBlockStore')),
+    ...validatePartition(source.partition, at.child('awsElasticBlockStore')),
+  ],
+  nfs: (source, at) => validateNfs(source, at.child('nfs')),
+  glusterfs: (source, at) => requiredFields(source, ['endpoints', 'path'], at.child('glusterfs')),
+  flocker: (source, at) => validateFlocker(source, at.child('flocker')),
+  rbd: (source, at) => requiredFields(source, ['monitors', 'image'], at.child('rbd')),
+  cephfs: (source, at) => requiredFields(source, ['monitors'], at.child('cephfs')),
+  quobyte: (source, at) => validateQuobyte(source, at.child('quobyte')),
+  fc: (source, at) => validateFc(source, at.child('fc')),
+  flexVolume: (source, at) => validateFlex(source, at.child('flexVolume')),
+  vsphereVolume: (source, at) => requiredFields(source, ['volumePath'], at.child('vsphereVolume')),
+  photonPersistentDisk: (source, at) => requiredFields(source, ['pdID'], at.child('photonPersistentDisk')),
+  portworxVolume: (source, at) => requiredFields(source, ['volumeID'], at.child('portworxVolume')),
+  azureDisk: (source, at) => validateAzureDisk(source, at.child('azureDisk')),
+  scaleIO: (source, at) => requiredFields(source, ['gateway', 'system', 'volumeName'], at.child('scaleIO')),
+} satisfies Rules;
 
 const hostPathTypes = [
   '',
@@ -28,7 +57,7 @@ const hostPathTypes = [
   'Socket',
 ];
 
-export function validateHostPath(source: HostPathVolumeSource, at: Path): FieldError[] {
+function validateHostPath(source: HostPathVolumeSource, at: Path): FieldError[] {
   if (!source.path) return [required(at.child('path'), '')];
   return [
     ...noBacksteps(source.path, at.child('path')),
@@ -37,13 +66,13 @@ export function validateHostPath(source: HostPathVolumeSource, at: Path): FieldE
 }
 
 /** A missing path is also reported as not absolute. */
-export function validateNfs(source: NFSVolumeSource, at: Path): FieldError[] {
+function validateNfs(source: NFSVolumeSource, at: Path): FieldError[] {
   const errors = requiredFields(source, ['server', 'path'], at);
   const text = source.path ?? '';
   return text.startsWith('/') ? errors : [...errors, invalid(at.child('path'), text, 'must be an absolute path')];
 }
 
-export function validatePartition(partition: number | undefined | null, at: Path): FieldError[] {
+function validatePartition(partition: number | undefined | null, at: Path): FieldError[] {
   // The message says 1 to 255, although 0 is allowed too.
   return partition != null && (partition < 0 || partition > 255)
     ? [invalid(at.child('partition'), partition, inclusiveRangeError(1, 255))]
@@ -79,7 +108,7 @@ function validateInitiator(name: string, at: Path, unknownPrefix: string): Field
   return known[1].test(name) ? [] : [invalid(at, name, 'must be valid format')];
 }
 
-export function validateFc(source: FCVolumeSource, at: Path): FieldError[] {
+function validateFc(source: FCVolumeSource, at: Path): FieldError[] {
   const { targetWWNs = [], wwids = [], lun } = source;
   const place = at.child('targetWWNs');
   const errors: FieldError[] = [];
@@ -96,7 +125,7 @@ export function validateFc(source: FCVolumeSource, at: Path): FieldError[] {
   return errors;
 }
 
-export function validateFlocker(source: FlockerVolumeSource, at: Path): FieldError[] {
+function validateFlocker(source: FlockerVolumeSource, at: Path): FieldError[] {
   const { datasetName = '', datasetUUID = '' } = source;
   const errors: FieldError[] = [];
   if (datasetName === '' && datasetUUID === '')
@@ -109,7 +138,7 @@ export function validateFlocker(source: FlockerVolumeSource, at: Path): FieldErr
 
 const registryRule = 'must be a host:port pair or multiple pairs separated by commas';
 
-export function validateQuobyte(source: QuobyteVolumeSource, at: Path): FieldError[] {
+function validateQuobyte(source: QuobyteVolumeSource, at: Path): FieldError[] {
   const { registry, tenant = '' } = source;
   const errors: FieldError[] = [];
   if (!registry) errors.push(required(at.child('registry'), registryRule));
@@ -155,7 +184,7 @@ export function validateStorageOs(
   ];
 }
 
-export function validateFlex(
+function validateFlex(
   source: { readonly driver: string; readonly options?: Readonly<Record<string, string>> },
   at: Path,
 ): FieldError[] {
@@ -173,7 +202,7 @@ export function validateFlex(
 const managedUri = '/subscriptions/{sub-id}/resourcegroups/{group-name}/providers/microsoft.compute/disks/{disk-id}';
 const blobUri = 'https://{account-name}.blob.core.windows.net/{container-name}/{disk-name}.vhd';
 
-export function validateAzureDisk(source: AzureDiskVolumeSource, at: Path): FieldError[] {
+function validateAzureDisk(source: AzureDiskVolumeSource, at: Path): FieldError[] {
   const { diskURI = '', kind, cachingMode } = source;
   const errors = requiredFields(source, ['diskName', 'diskURI'], at);
   if (cachingMode != null)

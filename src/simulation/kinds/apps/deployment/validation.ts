@@ -114,14 +114,8 @@ export function validateDeploymentUpdate(
   return errors;
 }
 
-const counts = [
-  'observedGeneration',
-  'replicas',
-  'updatedReplicas',
-  'readyReplicas',
-  'availableReplicas',
-  'unavailableReplicas',
-] as const;
+const partCounts = ['updatedReplicas', 'readyReplicas', 'availableReplicas'] as const;
+const counts = ['observedGeneration', 'replicas', ...partCounts, 'unavailableReplicas'] as const;
 
 /** Source: kubernetes v1.32 pkg/apis/apps/validation, ValidateDeploymentStatus. */
 export function validateDeploymentStatus(deployment: Typed<Deployment>): FieldError[] {
@@ -129,7 +123,7 @@ export function validateDeploymentStatus(deployment: Typed<Deployment>): FieldEr
   const status: DeploymentStatus = deployment.status ?? {};
   const errors = counts.flatMap((field) => nonNegative(status[field], place.child(field)));
   const [replicas, ready, available] = [status.replicas ?? 0, status.readyReplicas ?? 0, status.availableReplicas ?? 0];
-  for (const field of ['updatedReplicas', 'readyReplicas', 'availableReplicas'] as const) {
+  for (const field of partCounts) {
     if ((status[field] ?? 0) > replicas)
       errors.push(invalid(place.child(field), status[field], 'cannot be greater than status.replicas'));
   }

@@ -6,17 +6,10 @@ import { invalidFor, requiredFields, requiredOneOf } from '../../values.ts';
 import { isNegativeQuantity } from '../resources.ts';
 import { validateClaimTemplate } from '../claim-template.ts';
 import {
-  validateAzureDisk,
+  sharedVolumeRules,
   validateCinder,
   validateCsiDriverName,
-  validateFc,
-  validateFlex,
-  validateFlocker,
-  validateHostPath,
   validateIscsi,
-  validateNfs,
-  validatePartition,
-  validateQuobyte,
   validateStorageOs,
 } from '../volume-validation.ts';
 import type { NewerVolume } from './newer-fields.ts';
@@ -69,59 +62,38 @@ type Rule<K extends VolumeType> = (source: NonNullable<NewerVolume[K]>, volumeAt
 
 /** Source: kubernetes v1.32 pkg/apis/core/validation, validateVolumeSource and the sources' own. */
 export const volumeRules: { readonly [K in VolumeType]: Rule<K> } = {
+  ...sharedVolumeRules,
   emptyDir: ({ sizeLimit }, at) =>
     sizeLimit != null && isNegativeQuantity(sizeLimit)
       ? [forbidden(at.child('emptyDir', 'sizeLimit'), 'SizeLimit field must be a valid resource quantity')]
       : [],
-  hostPath: (source, at) => validateHostPath(source, at.child('hostPath')),
   gitRepo: (source, at) => [
     ...requiredFields(source, ['repository'], at.child('gitRepo')),
     ...descendingPath(source.directory ?? '', at.child('gitRepo', 'directory')),
-  ],
-  gcePersistentDisk: (source, at) => [
-    ...requiredFields(source, ['pdName'], at.child('persistentDisk')),
-    ...validatePartition(source.partition, at.child('persistentDisk')),
-  ],
-  awsElasticBlockStore: (source, at) => [
-    ...requiredFields(source, ['volumeID'], at.child('awsElasticBlockStore')),
-    ...validatePartition(source.partition, at.child('awsElasticBlockStore')),
   ],
   secret: (source, at) => [
     ...requiredFields(source, ['secretName'], at.child('secret')),
     ...fileMode(source.defaultMode, at.child('secret', 'defaultMode')),
     ...keysToPaths(source.items, at.child('secret', 'items')),
   ],
-  nfs: (source, at) => validateNfs(source, at.child('nfs')),
   iscsi: (source, at, volume) => [
     ...validateIscsi(source, at.child('iscsi')),
     ...validateIscsiName(volume, at.child('name')),
   ],
-  glusterfs: (source, at) => requiredFields(source, ['endpoints', 'path'], at.child('glusterfs')),
-  flocker: (source, at) => validateFlocker(source, at.child('flocker')),
   persistentVolumeClaim: (source, at) => requiredFields(source, ['claimName'], at.child('persistentVolumeClaim')),
-  rbd: (source, at) => requiredFields(source, ['monitors', 'image'], at.child('rbd')),
   cinder: (source, at) => validateCinder(source, at.child('cinder'), ['name']),
-  cephfs: (source, at) => requiredFields(source, ['monitors'], at.child('cephfs')),
-  quobyte: (source, at) => validateQuobyte(source, at.child('quobyte')),
   downwardAPI: (source, at) => [
     ...fileMode(source.defaultMode, at.child('downwardAPI', 'defaultMode')),
     ...(source.items ?? []).flatMap((item) => downwardFile(item, at.child('downwardAPI'))),
   ],
-  fc: (source, at) => validateFc(source, at.child('fc')),
-  flexVolume: (source, at) => validateFlex(source, at.child('flexVolume')),
   configMap: (source, at) => [
     ...requiredFields(source, ['name'], at.child('configMap')),
     ...fileMode(source.defaultMode, at.child('configMap', 'defaultMode')),
     ...keysToPaths(source.items, at.child('configMap', 'items')),
   ],
   azureFile: (source, at) => requiredFields(source, ['secretName', 'shareName'], at.child('azureFile')),
-  vsphereVolume: (source, at) => requiredFields(source, ['volumePath'], at.child('vsphereVolume')),
-  photonPersistentDisk: (source, at) => requiredFields(source, ['pdID'], at.child('photonPersistentDisk')),
-  portworxVolume: (source, at) => requiredFields(source, ['volumeID'], at.child('portworxVolume')),
-  azureDisk: (source, at) => validateAzureDisk(source, at.child('azureDisk')),
   storageos: (source, at) => validateStorageOs(source, at.child('storageos'), ['name']),
   projected: (source, at) => validateProjected(source, at.child('projected')),
-  scaleIO: (source, at) => requiredFields(source, ['gateway', 'system', 'volumeName'], at.child('scaleIO')),
   csi: (source, at) => [
     ...validateCsiDriverName(source.driver, at.child('csi', 'driver')),
     ...validateCsiSecret(source.nodePublishSecretRef, at.child('csi')),

@@ -105,16 +105,7 @@ export function validateKeptIPs(spec: ServiceSpec, before: ServiceSpec): FieldEr
   if (now.length === 0) errors.push(invalid(addressesAt.index(0), value, 'primary clusterIP can not be unset'));
   if (now.length > 0 && then.length > 0 && now[0] !== then[0])
     errors.push(invalid(addressesAt.index(0), value, onceSet));
-  if (then.length > now.length && now.length === 1 && spec.ipFamilyPolicy !== 'SingleStack') {
-    errors.push(
-      invalid(
-        at.child('ipFamilyPolicy'),
-        spec.ipFamilyPolicy,
-        "must be set to 'SingleStack' when releasing the secondary clusterIP",
-      ),
-    );
-  }
-  return errors;
+  return [...errors, ...validateRelease(spec, now, then, 'clusterIP')];
 }
 
 /** Source: kubernetes v1.32 pkg/apis/core/validation, validateUpgradeDowngradeIPFamilies. */
@@ -131,14 +122,17 @@ export function validateKeptFamilies(spec: ServiceSpec, before: ServiceSpec): Fi
     errors.push(invalid(first, value, 'primary ipFamily can not be unset'));
   if (now.length > 0 && then.length > 0 && now[0] !== then[0])
     errors.push(invalid(first, shown(spec.clusterIPs), onceSet));
-  if (then.length > now.length && now.length === 1 && spec.ipFamilyPolicy !== 'SingleStack') {
-    errors.push(
-      invalid(
-        at.child('ipFamilyPolicy'),
-        spec.ipFamilyPolicy,
-        "must be set to 'SingleStack' when releasing the secondary ipFamily",
-      ),
-    );
-  }
-  return errors;
+  return [...errors, ...validateRelease(spec, now, then, 'ipFamily')];
+}
+
+/** Removing the secondary address or family requires the SingleStack policy. */
+function validateRelease(
+  spec: ServiceSpec,
+  now: readonly string[],
+  then: readonly string[],
+  what: string,
+): FieldError[] {
+  if (then.length <= now.length || now.length !== 1 || spec.ipFamilyPolicy === 'SingleStack') return [];
+  const detail = `must be set to 'SingleStack' when releasing the secondary ${what}`;
+  return [invalid(at.child('ipFamilyPolicy'), spec.ipFamilyPolicy, detail)];
 }
