@@ -10,7 +10,7 @@ import { selectorMatches } from './selector.ts';
 export interface Claim<T extends KubeObject> {
   readonly owner: KubeObject;
   readonly selector: LabelSelector;
-  readonly owners: ResourceClient<KubeObject>;
+  readonly owners: Pick<ResourceClient<KubeObject>, 'get'>;
   readonly objects: ResourceClient<T>;
 }
 
@@ -55,6 +55,12 @@ export function* claim<T extends KubeObject>(
     adopted.push(object);
   }
   return { adopted, released };
+}
+
+/** Like `claim`, but returns all the objects that the owner has afterward, or an error message. */
+export function* claimAll<T extends KubeObject>(claims: Claim<T>, owned: T[], orphans: T[]): Process<T[] | string> {
+  const { adopted, released, error } = yield* claim(claims, owned, orphans);
+  return error ?? [...owned.filter((object) => !released.includes(object)), ...adopted];
 }
 
 /** Asks the server, since the cache may not know yet that the owner is being deleted. */

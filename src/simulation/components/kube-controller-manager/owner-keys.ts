@@ -57,7 +57,7 @@ export class OwnerKeys<T extends KubeObject> {
   }
 
   /** Calls `act` for the pod's owner or, for an orphan, for every owner whose selector matches. */
-  private each(pod: PodObject, act: (key: string) => void): void {
+  each(pod: PodObject, act: (key: string) => void): void {
     const key = this.keyOf(pod);
     if (key !== undefined) return act(key);
     if (

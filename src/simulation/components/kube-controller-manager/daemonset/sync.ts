@@ -1,10 +1,10 @@
 import { groupBy } from '../../../../protocol/collections.ts';
 import { deepEqual } from '../../../apimachinery/equality.ts';
-import { type KubeObject, objectKey } from '../../../apimachinery/meta.ts';
+import { objectKey } from '../../../apimachinery/meta.ts';
 import { isNotFound } from '../../../apimachinery/status.ts';
-import { isFailure, type ResourceClient, resources } from '../../../client-go/index.ts';
+import { isFailure, resources } from '../../../client-go/index.ts';
 import { type Process, runAll } from '../../../engine/index.ts';
-import { claim } from '../adoption.ts';
+import { claimAll } from '../adoption.ts';
 import { slowStartBatch } from '../batch.ts';
 import type { SyncResult } from '../context.ts';
 import { textOf } from '../failures.ts';
@@ -23,11 +23,7 @@ export function* syncDaemonSet(controller: DaemonSetController, key: string): Pr
   const set = controller.sets.store.get(key);
   if (!set) return controller.expectations.forget(key);
   if (set.metadata.deletionTimestamp) return undefined;
-  const revisions = yield* controller.history.ensure(
-    set,
-    set.status?.collisionCount,
-    controller.door as ResourceClient<KubeObject>,
-  );
+  const revisions = yield* controller.history.ensure(set, set.status?.collisionCount, controller.door);
   if (isFailure(revisions)) return textOf(revisions);
   const hash = revisions.update.metadata.labels![HASH_LABEL];
   let error: string | undefined;
@@ -92,11 +88,10 @@ function* podsByNode(
 ): Process<Map<string, PodObject[]> | string> {
   const owned = [...controller.pods.of(set.metadata.uid!).values()];
   const orphans = [...controller.pods.orphans(set.metadata.namespace ?? '').values()];
-  const owners = controller.door as unknown as ResourceClient<KubeObject>;
   const objects = controller.context.client.resource(resources.pods);
-  const claimed = yield* claim({ owner: set, selector: set.spec!.selector, owners, objects }, owned, orphans);
-  if (claimed.error !== undefined) return claimed.error;
-  return groupBy([...owned.filter((pod) => !claimed.released.includes(pod)), ...claimed.adopted], targetNode);
+  const claims = { owner: set, selector: set.spec!.selector, owners: controller.door, objects };
+  const pods = yield* claimAll(claims, owned, orphans);
+  return typeof pods === 'string' ? pods : groupBy(pods, targetNode);
 }
 
 /** Source: daemon_controller.go, syncNodes. */

@@ -1,14 +1,7 @@
 import { Controller, type ControllerContext, type SyncResult } from '../context.ts';
 
-import { type KubeObject, objectKey } from '../../../apimachinery/meta.ts';
-import {
-  byController,
-  byNamespace,
-  CONTROLLER_INDEX,
-  NAMESPACE_INDEX,
-  type ResourceClient,
-  resources,
-} from '../../../client-go/index.ts';
+import { objectKey } from '../../../apimachinery/meta.ts';
+import { byController, byNamespace, CONTROLLER_INDEX, NAMESPACE_INDEX, resources } from '../../../client-go/index.ts';
 import type { Process } from '../../../engine/index.ts';
 import { claim } from '../adoption.ts';
 import type { PodObject } from '../pod-state.ts';
@@ -110,7 +103,7 @@ export class DeploymentController extends Controller {
     const { selector } = deployment.spec!;
     const owned = [...this.sets.store.byIndex(CONTROLLER_INDEX, deployment.metadata.uid!).values()];
     const orphans = [...this.sets.store.byIndex('orphans', deployment.metadata.namespace ?? '').values()];
-    const owners = this.parts.deployments as unknown as ResourceClient<KubeObject>;
+    const owners = this.parts.deployments;
     const claimed = yield* claim({ owner: deployment, selector, owners, objects: this.parts.sets }, owned, orphans);
     if (claimed.error !== undefined) return claimed.error;
     if (claimed.adopted.length > 0) this.context.note(objectKey(deployment), 'adopted');

@@ -49,17 +49,12 @@ export function newSlice(
 }
 
 /** Returns the slice with new contents and its Service's labels. */
-export function changedSlice(
-  slice: SliceObject,
-  service: ServiceObject,
-  endpoints: readonly Endpoint[],
-  ports?: readonly EndpointPort[],
-): SliceObject {
+export function changedSlice(slice: SliceObject, service: ServiceObject, endpoints: readonly Endpoint[]): SliceObject {
   return {
     ...slice,
     metadata: { ...slice.metadata, labels: sliceLabels(service) },
     endpoints,
-    ports: ports ?? slice.ports,
+    ports: slice.ports,
   } as SliceObject;
 }
 

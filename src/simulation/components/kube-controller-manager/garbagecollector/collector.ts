@@ -1,12 +1,19 @@
 import type { KubeObject, OwnerReference } from '../../../apimachinery/meta.ts';
-import { parseApiVersion } from '../../../apimachinery/group.ts';
 import type { PropagationPolicy } from '../../../apimachinery/request.ts';
 import { isConflict, isNotFound, type Status } from '../../../apimachinery/status.ts';
 import { type Client, isFailure, type ResourceClient } from '../../../client-go/index.ts';
 import type { Process } from '../../../engine/index.ts';
 import { kindByKind } from '../../../kinds/registry.ts';
 import type { CustomKind } from '../custom-kinds.ts';
-import { FOREGROUND, type GraphNode, hasFinalizer, type Identity, ORPHAN, type OwnerGraph } from './graph.ts';
+import {
+  FOREGROUND,
+  type GraphNode,
+  hasFinalizer,
+  type Identity,
+  ORPHAN,
+  type OwnerGraph,
+  ownerIdentity,
+} from './graph.ts';
 
 /** An object's owner references, classified by the owner's state. */
 interface Owners {
@@ -116,14 +123,7 @@ export class Collector {
   }
 
   private *readOwner(node: GraphNode, reference: OwnerReference): Process<KubeObject | Status> {
-    const { group } = parseApiVersion(reference.apiVersion);
-    const identity = {
-      uid: reference.uid,
-      group,
-      kind: reference.kind,
-      namespace: node.identity.namespace,
-      name: reference.name,
-    };
+    const identity = ownerIdentity(node, reference);
     // If the owner's kind isn't served, its state is unknown, so the object is kept.
     return (
       (yield* this.read(identity)) ??

@@ -121,16 +121,8 @@ export class OwnerGraph {
   }
 
   private virtualOwner(node: GraphNode, reference: OwnerReference): GraphNode {
-    const { group } = parseApiVersion(reference.apiVersion);
-    const identity = {
-      uid: reference.uid,
-      group,
-      kind: reference.kind,
-      namespace: node.identity.namespace,
-      name: reference.name,
-    };
     const owner: GraphNode = {
-      identity,
+      identity: ownerIdentity(node, reference),
       owners: NO_OWNERS,
       dependents: NO_DEPENDENTS,
       virtual: true,
@@ -200,4 +192,9 @@ function sameReferences(a: readonly OwnerReference[] | undefined, b: readonly Ow
 
 function dropDependent(owner: GraphNode | undefined, node: GraphNode): void {
   if (owner && owner.dependents !== NO_DEPENDENTS) (owner.dependents as Set<GraphNode>).delete(node);
+}
+
+/** The object that one of a node's owner references names, assumed to be in the node's namespace. */
+export function ownerIdentity(node: GraphNode, { apiVersion, uid, kind, name }: OwnerReference): Identity {
+  return { uid, group: parseApiVersion(apiVersion).group, kind, namespace: node.identity.namespace, name };
 }

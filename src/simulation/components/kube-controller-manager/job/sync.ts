@@ -1,11 +1,11 @@
 import type { JobCondition, JobStatus } from 'kubernetes-types/batch/v1.d.ts';
 import { deepEqual } from '../../../apimachinery/equality.ts';
-import { type KubeObject, objectKey } from '../../../apimachinery/meta.ts';
+import { objectKey } from '../../../apimachinery/meta.ts';
 import { isNotFound } from '../../../apimachinery/status.ts';
 import { formatTime } from '../../../apimachinery/time.ts';
-import { isFailure, type ResourceClient } from '../../../client-go/index.ts';
+import { isFailure } from '../../../client-go/index.ts';
 import { type Process, runAll } from '../../../engine/index.ts';
-import { claim } from '../adoption.ts';
+import { claimAll } from '../adoption.ts';
 import { slowStartBatch } from '../batch.ts';
 import type { SyncResult } from '../context.ts';
 import { textOf } from '../failures.ts';
@@ -49,13 +49,8 @@ export function* syncJob(controller: JobController, key: string): Process<SyncRe
 function* claimPods(controller: JobController, job: JobObject): Process<PodObject[] | string> {
   const owned = [...controller.pods.of(job.metadata.uid!).values()];
   const orphans = [...controller.pods.orphans(job.metadata.namespace ?? '').values()];
-  const owners = controller.door as unknown as ResourceClient<KubeObject>;
-  const claimed = yield* claim(
-    { owner: job, selector: job.spec!.selector!, owners, objects: controller.podClient },
-    owned,
-    orphans,
-  );
-  return claimed.error ?? [...owned.filter((pod) => !claimed.released.includes(pod)), ...claimed.adopted];
+  const claims = { owner: job, selector: job.spec!.selector!, owners: controller.door, objects: controller.podClient };
+  return yield* claimAll(claims, owned, orphans);
 }
 
 /** Syncs a Job that hasn't finished. Source: job_controller.go, syncJob. */

@@ -1,12 +1,10 @@
 import { type Status, isNotFound } from '../../../apimachinery/status.ts';
-import { type KubeObject, objectKey } from '../../../apimachinery/meta.ts';
+import { objectKey } from '../../../apimachinery/meta.ts';
 import { formatTime } from '../../../apimachinery/time.ts';
 import {
   byController,
-  byNamespace,
   CONTROLLER_INDEX,
   isFailure,
-  NAMESPACE_INDEX,
   type ResourceClient,
   resources,
   type SharedInformer,
@@ -18,9 +16,9 @@ import { slowStartBatch } from '../batch.ts';
 import { type ControllerContext, type SyncResult, Controller } from '../context.ts';
 import { Expectations } from '../expectations.ts';
 import { textOf } from '../failures.ts';
+import { OwnerKeys } from '../owner-keys.ts';
 import { PodControl, podFromTemplate } from '../pod-control.ts';
 import { isPodActive, isPodAvailable, isPodReady, type PodObject, untilAvailableUs } from '../pod-state.ts';
-import { selectorMatches } from '../selector.ts';
 import { podsToDelete } from './deletion-rank.ts';
 import type { Flavour, ReplicaSetObject } from './flavour.ts';
 import { calculateStatus, sameStatus } from './status.ts';
@@ -37,6 +35,7 @@ const WORKERS = 5;
  */
 export class ReplicaSetController extends Controller {
   private readonly sets: SharedInformer<ReplicaSetObject>;
+  private readonly owners: OwnerKeys<ReplicaSetObject>;
   private readonly queue: Workqueue;
   private readonly expectations: Expectations;
   private readonly podControl: PodControl;
@@ -50,7 +49,7 @@ export class ReplicaSetController extends Controller {
     this.flavour = flavour;
     this.sets = context.informer(flavour.resource);
     this.sets.addIndex(CONTROLLER_INDEX, byController);
-    this.sets.addIndex(NAMESPACE_INDEX, byNamespace);
+    this.owners = new OwnerKeys(flavour.kind, this.sets, (set) => flavour.selector(set));
     this.queue = context.queue(flavour.queue);
     this.expectations = new Expectations(context.self.engine);
     this.podControl = new PodControl(context.client, context.recorder(flavour.component));
@@ -75,22 +74,10 @@ export class ReplicaSetController extends Controller {
     this.queue.add(objectKey(set));
   }
 
-  /** Returns the key of the pod's controller, if it has this controller's kind and a matching UID. */
-  private ownerKey(pod: PodObject): string | undefined {
-    const references = pod.metadata.ownerReferences;
-    if (!references) return undefined;
-    for (const reference of references) {
-      if (reference.controller !== true || reference.kind !== this.flavour.kind) continue;
-      const key = `${pod.metadata.namespace}/${reference.name}`;
-      return this.sets.store.get(key)?.metadata.uid === reference.uid ? key : undefined;
-    }
-    return undefined;
-  }
-
   private podAdded(pod: PodObject): void {
     // After a restart of the manager a pod may first be seen while it is being deleted.
     if (pod.metadata.deletionTimestamp) return this.podGone(pod);
-    const key = this.ownerKey(pod);
+    const key = this.owners.keyOf(pod);
     if (key === undefined) return this.orphanSeen(pod);
     this.expectations.creationObserved(key);
     this.queue.add(key);
@@ -99,9 +86,9 @@ export class ReplicaSetController extends Controller {
   private podUpdated(old: PodObject, pod: PodObject): void {
     // A deletion is counted when it's requested, not when the kubelet finishes terminating the pod.
     if (pod.metadata.deletionTimestamp) return this.podGone(pod);
-    const key = this.ownerKey(pod);
+    const key = this.owners.keyOf(pod);
     if (pod.metadata.ownerReferences !== old.metadata.ownerReferences) {
-      const oldKey = this.ownerKey(old);
+      const oldKey = this.owners.keyOf(old);
       if (oldKey !== undefined && oldKey !== key) this.queue.add(oldKey);
     }
     if (key === undefined) return this.orphanSeen(pod);
@@ -115,16 +102,14 @@ export class ReplicaSetController extends Controller {
   }
 
   private podGone(pod: PodObject): void {
-    const key = this.ownerKey(pod);
+    const key = this.owners.keyOf(pod);
     if (key === undefined) return;
     this.expectations.deletionObserved(key, pod.metadata.uid!);
     this.queue.add(key);
   }
 
   private orphanSeen(pod: PodObject): void {
-    if (pod.metadata.ownerReferences?.some((reference) => reference.controller === true)) return;
-    for (const [key, set] of this.sets.store.byIndex(NAMESPACE_INDEX, pod.metadata.namespace ?? ''))
-      if (selectorMatches(this.flavour.selector(set), pod.metadata.labels)) this.queue.add(key);
+    this.owners.each(pod, (key) => this.queue.add(key));
   }
 
   private *sync(key: string): Process<SyncResult> {
@@ -172,8 +157,7 @@ export class ReplicaSetController extends Controller {
     const orphans = this.pods.orphans(set.metadata.namespace ?? '');
     if (allFit && orphans.size === 0) return { delta: 0 };
     const owned = allFit ? [] : [...this.pods.of(set.metadata.uid!).values()].filter(isPodActive);
-    const owners = this.door as unknown as ResourceClient<KubeObject>;
-    const claims = { owner: set, selector: this.flavour.selector(set), owners, objects: this.podClient };
+    const claims = { owner: set, selector: this.flavour.selector(set), owners: this.door, objects: this.podClient };
     const claimed = yield* claim(claims, owned, [...orphans.values()].filter(isPodActive));
     return { delta: claimed.adopted.length - claimed.released.length, error: claimed.error };
   }

@@ -1,10 +1,10 @@
 import { deepEqual } from '../../../apimachinery/equality.ts';
-import { type KubeObject, objectKey } from '../../../apimachinery/meta.ts';
+import { objectKey } from '../../../apimachinery/meta.ts';
 import { isAlreadyExists, isNotFound } from '../../../apimachinery/status.ts';
-import { isFailure, type ResourceClient } from '../../../client-go/index.ts';
+import { isFailure } from '../../../client-go/index.ts';
 import { persistentVolumeClaims } from '../../../client-go/resources.ts';
 import type { Process } from '../../../engine/index.ts';
-import { claim } from '../adoption.ts';
+import { claimAll } from '../adoption.ts';
 import { runInBatches } from '../batch.ts';
 import type { SyncResult } from '../context.ts';
 import { textOf } from '../failures.ts';
@@ -32,11 +32,7 @@ export function* syncStatefulSet(controller: StatefulSetController, key: string)
   if (!set) return undefined;
   const pods = yield* claimPods(controller, set);
   if (typeof pods === 'string') return pods;
-  const revisions = yield* controller.history.ensure(
-    set,
-    set.status?.collisionCount,
-    controller.door as ResourceClient<KubeObject>,
-  );
+  const revisions = yield* controller.history.ensure(set, set.status?.collisionCount, controller.door);
   if (isFailure(revisions)) return textOf(revisions);
   const error = yield* update(controller, key, set, pods, revisions);
   if (error !== undefined) return error;
@@ -52,13 +48,8 @@ function* claimPods(controller: StatefulSetController, set: StatefulSetObject): 
   const mine = (pod: PodObject): boolean => ordinalOf(set, pod.metadata.name!) >= 0;
   const owned = [...controller.pods.of(set.metadata.uid!).values()].filter(mine);
   const orphans = [...controller.pods.orphans(set.metadata.namespace ?? '').values()].filter(mine);
-  const owners = controller.door as unknown as ResourceClient<KubeObject>;
-  const claimed = yield* claim(
-    { owner: set, selector: set.spec!.selector, owners, objects: controller.podClient },
-    owned,
-    orphans,
-  );
-  return claimed.error ?? [...owned.filter((pod) => !claimed.released.includes(pod)), ...claimed.adopted];
+  const claims = { owner: set, selector: set.spec!.selector, owners: controller.door, objects: controller.podClient };
+  return yield* claimAll(claims, owned, orphans);
 }
 
 /** The status reflects the state at the start of the sync. The steps' effects arrive later as watch events. */
