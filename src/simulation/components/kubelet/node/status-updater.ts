@@ -220,14 +220,8 @@ export class NodeStatusUpdater extends KubeletComponent {
     const unschedulable = spec?.unschedulable ?? false;
     if (unschedulable === this.unschedulable) return;
     this.unschedulable = unschedulable;
-    const { nodeName } = this.context.options;
     const reason = unschedulable ? 'NodeNotSchedulable' : 'NodeSchedulable';
-    this.context.recorder.eventAbout(
-      { kind: 'Node', name: nodeName, uid: nodeName },
-      'Normal',
-      reason,
-      `Node ${nodeName} status is now: ${reason}`,
-    );
+    this.record('Normal', reason, `Node ${this.context.options.nodeName} status is now: ${reason}`);
   }
 
   private announceReboot(before: NodeStatus | undefined, { nodeInfo }: NodeStatus): void {
@@ -236,12 +230,7 @@ export class NodeStatusUpdater extends KubeletComponent {
     if (!bootId || bootId === nodeInfo!.bootID || this.announcedBoot === nodeInfo!.bootID) return;
     this.announcedBoot = nodeInfo!.bootID;
     const { nodeName } = this.context.options;
-    this.context.recorder.eventAbout(
-      { kind: 'Node', name: nodeName, uid: nodeName },
-      'Warning',
-      'Rebooted',
-      `Node ${nodeName} has been rebooted, boot id: ${nodeInfo!.bootID}`,
-    );
+    this.record('Warning', 'Rebooted', `Node ${nodeName} has been rebooted, boot id: ${nodeInfo!.bootID}`);
     this.context.self.why('kubelet.rebooted', `nodes/${nodeName}`);
   }
 
@@ -252,14 +241,14 @@ export class NodeStatusUpdater extends KubeletComponent {
     const reason = transitionEvent(type, status);
     if (reason === undefined) return;
     const { nodeName } = this.context.options;
-    this.context.recorder.eventAbout(
-      { kind: 'Node', name: nodeName, uid: nodeName },
-      'Normal',
-      reason,
-      `Node ${nodeName} status is now: ${reason}`,
-    );
+    this.record('Normal', reason, `Node ${nodeName} status is now: ${reason}`);
     if (type === 'Ready')
       this.context.self.why(status === 'True' ? 'kubelet.node-ready' : 'kubelet.node-not-ready', `nodes/${nodeName}`);
+  }
+
+  private record(type: 'Normal' | 'Warning', reason: string, message: string): void {
+    const { nodeName } = this.context.options;
+    this.context.recorder.eventAbout({ kind: 'Node', name: nodeName, uid: nodeName }, type, reason, message);
   }
 }
 
