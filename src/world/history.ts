@@ -1,4 +1,5 @@
 import {
+  emptyTables,
   indexAfter,
   type Change,
   type MutableTables,
@@ -13,15 +14,6 @@ export type OnPut = (table: TableName, key: string, from: TableRecord | null, to
 
 /** The net result of a series of changes: the final value of each record. */
 type Outcome = Readonly<Record<TableName, Map<string, TableRecord | null>>>;
-
-const nothingYet = (): Outcome => ({
-  objects: new Map(),
-  actors: new Map(),
-  machines: new Map(),
-  links: new Map(),
-  readings: new Map(),
-  actions: new Map(),
-});
 
 /** Above this size, as estimated by `bytesOf`, the oldest tenth of the history is dropped and can't be rewound to. */
 export const REMEMBERED_BYTES = 256 * 1_048_576;
@@ -116,7 +108,7 @@ export class History {
 
   clear(): void {
     // Remove every record, including those that are older than the oldest remaining change.
-    const outcome = nothingYet();
+    const outcome: Outcome = emptyTables();
     for (const name of Object.keys(outcome) as TableName[])
       for (const key of this.tables[name].keys()) outcome[name].set(key, null);
     this.settle(outcome);
@@ -138,7 +130,7 @@ export class History {
   }
 
   private forwardTo(target: number): Outcome {
-    const outcome = nothingYet();
+    const outcome: Outcome = emptyTables();
     for (let index = this.place; index < target; index++) {
       const change = this.changes[index]!;
       const records = outcome[change.table];
@@ -155,7 +147,7 @@ export class History {
   }
 
   private backwardTo(target: number): Outcome {
-    const outcome = nothingYet();
+    const outcome: Outcome = emptyTables();
     for (let index = this.place - 1; index >= target; index--) {
       const { table, key, before } = this.changes[index] as Change;
       outcome[table].set(key, before);

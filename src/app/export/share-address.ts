@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'react';
 import { holdsCredential } from '../../protocol/commands/credentials.ts';
-import type { SessionFile, SlideCluster } from '../../protocol/index.ts';
-import { isAnswerHidden } from '../../protocol/teaching/slide-audience.ts';
+import type { SessionFile } from '../../protocol/index.ts';
+import { cutAt, isAnswerHidden } from '../../protocol/teaching/slide-audience.ts';
 import { withClusters, withSharedClusters } from '../state/activities/slide-clusters.ts';
 import { writtenInstant } from '../state/session/link-request.ts';
 import { Interrupted } from '../state/session/index.ts';
@@ -46,14 +46,9 @@ function upToSlide(
   at: number,
 ): SessionFile {
   const slides = withClusters(bookmarks!).slice(0, at + 1);
-  const cut = <Run extends SlideCluster>(run: Run, untilUs: number): Run => ({
-    ...run,
-    commands: run.commands.filter(({ atUs }) => atUs <= untilUs),
-    playheadUs: untilUs,
-  });
   const { cluster, atUs } = slides[at]!;
   const untilUs = Math.max(atUs, ...slides.map((slide) => (slide.cluster === cluster ? slide.atUs : 0)));
-  const last = cut(cluster ?? { seed, naming, revision, topology, commands, playheadUs: 0 }, untilUs);
+  const last = cutAt(cluster ?? { seed, naming, revision, topology, commands, playheadUs: 0 }, untilUs);
   const kept = slides.map((slide) => (cluster && slide.cluster === cluster ? { ...slide, cluster: last } : slide));
   return { version, ...last, bookmarks: withSharedClusters(kept) };
 }

@@ -12,8 +12,13 @@ export type MarkKind = 'command' | 'commit' | 'why' | 'fault';
 /** How a message ended. `held` waits behind a cut link; `lost` never arrives. */
 export type MessageFate = 'flying' | 'delivered' | 'held' | 'lost';
 
-/** One message on the wire. Immutable but for `receivedUs` and `fate`. */
-export interface MessageSpan {
+/**
+ * One message on the wire. Immutable but for `receivedUs` and `fate`.
+ *
+ * A class, because V8 allocates an object literal in the old generation once most of its objects have survived a
+ * collection. Messages do while a cluster starts, so millions of later ones would wait for a full collection.
+ */
+export class MessageSpan {
   readonly id: SpanId;
   /** The span that caused this one, 0 for none. */
   readonly cause: SpanId;
@@ -24,45 +29,6 @@ export interface MessageSpan {
   /** The operation, such as `create pods`, `etcd Txn`, `RunPodSandbox` or `MODIFIED pods`. */
   readonly method: string;
   /** The object it is about: `pods/default/web-x`, or empty. */
-  readonly about: string;
-  readonly sentUs: number;
-  receivedUs: number;
-  fate: MessageFate;
-}
-
-/** The printable parameters of an explanation. Translated texts refer to them by name. */
-export type WhyParams = Readonly<Record<string, string | number | boolean>>;
-
-/** An instantaneous span in one actor: a commit, an explanation, a command or a fault. */
-export interface MarkSpan {
-  readonly id: SpanId;
-  readonly cause: SpanId;
-  readonly kind: MarkKind;
-  readonly actor: string;
-  /** For `why`: the message key; for `commit`: `put` or `delete`; for `command` and `fault`: its type. */
-  readonly method: string;
-  readonly about: string;
-  readonly atUs: number;
-  readonly params: WhyParams;
-}
-
-export type Span = MessageSpan | MarkSpan;
-
-export const isMessage = (span: Span): span is MessageSpan => 'from' in span;
-
-const NO_PARAMS: WhyParams = Object.freeze({});
-
-/**
- * A class, because V8 allocates an object literal in the old generation once most of its objects have survived a
- * collection. Messages do while a cluster starts, so millions of later ones would wait for a full collection.
- */
-class SentMessage implements MessageSpan {
-  readonly id: SpanId;
-  readonly cause: SpanId;
-  readonly kind: MessageKind;
-  readonly from: string;
-  readonly to: string;
-  readonly method: string;
   readonly about: string;
   readonly sentUs: number;
   receivedUs: number;
@@ -90,6 +56,28 @@ class SentMessage implements MessageSpan {
     this.receivedUs = receivedUs;
   }
 }
+
+/** The printable parameters of an explanation. Translated texts refer to them by name. */
+export type WhyParams = Readonly<Record<string, string | number | boolean>>;
+
+/** An instantaneous span in one actor: a commit, an explanation, a command or a fault. */
+export interface MarkSpan {
+  readonly id: SpanId;
+  readonly cause: SpanId;
+  readonly kind: MarkKind;
+  readonly actor: string;
+  /** For `why`: the message key; for `commit`: `put` or `delete`; for `command` and `fault`: its type. */
+  readonly method: string;
+  readonly about: string;
+  readonly atUs: number;
+  readonly params: WhyParams;
+}
+
+export type Span = MessageSpan | MarkSpan;
+
+export const isMessage = (span: Span): span is MessageSpan => 'from' in span;
+
+const NO_PARAMS: WhyParams = Object.freeze({});
 
 /**
  * Records all messages and marks as a tree of causes. It keeps the last `capacity` spans, and `dropped` counts the
@@ -132,7 +120,7 @@ export class Trace {
     receivedUs: number,
   ): MessageSpan {
     const id = this.ring.put(cause, kind, from, to, method, about, sentUs, receivedUs);
-    const span = new SentMessage(id, cause, kind, from, to, method, about, sentUs, receivedUs);
+    const span = new MessageSpan(id, cause, kind, from, to, method, about, sentUs, receivedUs);
     this.mix(sentUs, from, method);
     this.mix(receivedUs, to, about);
     this.onSpan?.(span);

@@ -1,18 +1,12 @@
-import type { Language } from '../../../../app/state/index.ts';
 import type { FrontMatter } from '../../logic/schema.ts';
-import { koreanPathOf } from '../course/catalog.ts';
+import { type CatalogEntry, koreanPathOf } from '../course/catalog.ts';
 
 /** What the page knows about a built-in practice exam without loading it. */
-export interface ExamEntry {
+export interface ExamEntry extends Pick<CatalogEntry, 'title' | 'summary' | 'keywords' | 'minutes'> {
   /** The key of its lesson and of its stored attempt, such as `exam-cka`. */
   readonly id: string;
   /** Its name in links, such as `cka`. */
   readonly name: string;
-  readonly title: Readonly<Record<Language, string>>;
-  readonly summary: Readonly<Record<Language, string>>;
-  /** In both languages. */
-  readonly keywords: readonly string[];
-  readonly minutes: number;
 }
 
 const fronts = import.meta.glob('../../../../../lessons/exam-*.md', {

@@ -63,7 +63,7 @@ export interface PointEntry {
   readonly weight: number;
 }
 
-export interface FrameworkOptions {
+export interface FrameworkOptions extends Pick<Handle, 'snapshot' | 'listers' | 'nominator' | 'chance' | 'nowUs'> {
   readonly profile: readonly ProfileEntry[];
   /** The plugins at each extension point, in order. If absent, each plugin runs at all its points, in profile order. */
   readonly points?: ReadonlyMap<ExtensionPoint, readonly PointEntry[]>;
@@ -72,12 +72,6 @@ export interface FrameworkOptions {
   readonly args?: PluginArgs;
   /** Defaults to v1.32. The releases differ only in their messages. */
   readonly release?: Release;
-  readonly snapshot: Snapshot;
-  readonly listers: Listers;
-  readonly nominator: Nominator;
-  /** Returns a random source for one pod. */
-  readonly chance: (purpose: string, pod: PodInfo) => Draw;
-  nowUs(): number;
 }
 
 /** The result of PreFilter: a rejection, or the nodes to evaluate (null for all). */
