@@ -48,6 +48,18 @@ export function append<T, Key>(lists: Map<Key, T[]>, key: Key, item: T): void {
   else lists.set(key, [item]);
 }
 
+export function addMember<T, Key>(sets: Map<Key, Set<T>>, key: Key, member: T): void {
+  const set = sets.get(key);
+  if (set) set.add(member);
+  else sets.set(key, new Set([member]));
+}
+
+/** Deletes a member from the key's set or map, and deletes the key if that was the last one. */
+export function deleteMember<T, Key>(groups: Map<Key, Set<T> | Map<T, unknown>>, key: Key, member: T): void {
+  const group = groups.get(key);
+  if (group?.delete(member) && group.size === 0) groups.delete(key);
+}
+
 export function groupBy<T, Key = string>(items: Iterable<T>, keyOf: (item: T) => Key): Map<Key, T[]> {
   const groups = new Map<Key, T[]>();
   for (const item of items) append(groups, keyOf(item), item);

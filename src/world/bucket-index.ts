@@ -1,4 +1,4 @@
-import { getOrInsert } from '../protocol/collections.ts';
+import { addMember, deleteMember, getOrInsert } from '../protocol/collections.ts';
 import { Cells, type Cell } from './cell.ts';
 
 const NONE: readonly string[] = Object.freeze([]);
@@ -56,16 +56,12 @@ export class BucketIndex<R> {
   }
 
   private add(bucket: string, key: string): void {
-    const members = this.members.get(bucket);
-    if (members) members.add(key);
-    else this.members.set(bucket, new Set([key]));
+    addMember(this.members, bucket, key);
     this.touch(bucket);
   }
 
   private remove(bucket: string, key: string): void {
-    const members = this.members.get(bucket);
-    members?.delete(key);
-    if (members?.size === 0) this.members.delete(bucket);
+    deleteMember(this.members, bucket, key);
     this.touch(bucket);
   }
 

@@ -1,3 +1,4 @@
+import { deleteMember } from '../../protocol/collections.ts';
 import { type KubeObject, objectKey } from '../apimachinery/meta.ts';
 
 /** Returns the values that an object is indexed under. */
@@ -83,10 +84,7 @@ function remove<T>(index: Index<T>, key: string, object: T): void {
 }
 
 function removeFrom<T>(index: Index<T>, key: string, values: readonly string[]): void {
-  for (const value of values) {
-    const bucket = index.values.get(value);
-    if (bucket?.delete(key) && bucket.size === 0) index.values.delete(value);
-  }
+  for (const value of values) deleteMember(index.values, value, key);
 }
 
 function sameValues(a: readonly string[], b: readonly string[]): boolean {

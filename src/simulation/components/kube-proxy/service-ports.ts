@@ -1,5 +1,6 @@
 import type { Service } from 'kubernetes-types/core/v1.d.ts';
 import type { Endpoint, EndpointSlice } from 'kubernetes-types/discovery/v1.d.ts';
+import { memoized } from '../../../protocol/collections.ts';
 import type { Typed } from '../../apimachinery/meta.ts';
 import { nodeHints } from '../../kinds/discovery/hints.ts';
 
@@ -123,15 +124,8 @@ function usable(all: readonly Candidate[], place?: Place): Address[] {
   return chosen.map(({ ip, port }) => ({ ip, port }));
 }
 
-const readyCounts = new WeakMap<object, number>();
-
 /** How many endpoints of a slice are ready. Counted once per slice object, which all nodes share. */
-export function readyEndpoints(slice: Typed<EndpointSlice>): number {
-  let count = readyCounts.get(slice);
-  if (count === undefined) {
-    count = 0;
-    for (const { conditions } of slice.endpoints) if (conditions?.ready !== false) count++;
-    readyCounts.set(slice, count);
-  }
-  return count;
-}
+export const readyEndpoints = memoized(
+  (slice: Typed<EndpointSlice>): number =>
+    slice.endpoints.filter(({ conditions }) => conditions?.ready !== false).length,
+);

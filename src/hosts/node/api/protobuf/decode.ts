@@ -1,3 +1,4 @@
+import { getOrInsert } from '../../../../protocol/collections.ts';
 import { messages } from './generated/messages.ts';
 import { MalformedProtobuf, wireFields } from './wire.ts';
 
@@ -49,17 +50,10 @@ function rootMessage(apiVersion: string, kind: string): string {
 }
 
 function fieldsOf(message: string): ReadonlyMap<number, Field> {
-  let fields = fieldsByMessage.get(message);
-  if (fields === undefined) {
-    fields = new Map(
-      (messages[message] ?? '')
-        .split(',')
-        .filter((line) => line !== '')
-        .map(fieldOf),
-    );
-    fieldsByMessage.set(message, fields);
-  }
-  return fields;
+  return getOrInsert(fieldsByMessage, message, () => {
+    const lines = (messages[message] ?? '').split(',').filter((line) => line !== '');
+    return new Map(lines.map(fieldOf));
+  });
 }
 
 function fieldOf(line: string): [number, Field] {

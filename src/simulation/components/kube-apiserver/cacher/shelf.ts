@@ -1,3 +1,4 @@
+import { deleteMember, getOrInsert } from '../../../../protocol/collections.ts';
 import type { KubeObject } from '../../../apimachinery/meta.ts';
 import { compareStrings } from '../../../apimachinery/equality.ts';
 
@@ -91,17 +92,7 @@ export class ObjectShelves {
     const before = previous && field(previous);
     const after = object && field(object);
     if (before !== undefined && (before !== after || previous!.metadata.uid !== key))
-      this.removeFromIndex(before, previous!.metadata.uid!);
-    if (after === undefined) return;
-    const bucket = this.byField.get(after);
-    if (bucket === undefined) this.byField.set(after, new Map([[key, object!]]));
-    else bucket.set(key, object!);
-  }
-
-  private removeFromIndex(value: string, key: string): void {
-    const bucket = this.byField.get(value);
-    if (bucket === undefined) return;
-    bucket.delete(key);
-    if (bucket.size === 0) this.byField.delete(value);
+      deleteMember(this.byField, before, previous!.metadata.uid!);
+    if (after !== undefined) getOrInsert(this.byField, after, () => new Map()).set(key, object!);
   }
 }

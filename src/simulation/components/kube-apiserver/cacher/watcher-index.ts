@@ -1,31 +1,10 @@
+import { addMember, deleteMember } from '../../../../protocol/collections.ts';
 import type { KubeObject } from '../../../apimachinery/meta.ts';
 import type { CacheEvent } from './event.ts';
 import type { CacheWatcher } from './watcher.ts';
 
-class Buckets {
-  private readonly byKey = new Map<string, Set<CacheWatcher>>();
-
-  add(key: string, watcher: CacheWatcher): void {
-    const bucket = this.byKey.get(key);
-    if (bucket === undefined) this.byKey.set(key, new Set([watcher]));
-    else bucket.add(watcher);
-  }
-
-  delete(key: string, watcher: CacheWatcher): void {
-    const bucket = this.byKey.get(key);
-    if (bucket === undefined) return;
-    bucket.delete(watcher);
-    if (bucket.size === 0) this.byKey.delete(key);
-  }
-
-  handle(key: string, event: CacheEvent): void {
-    const bucket = this.byKey.get(key);
-    if (bucket !== undefined) for (const watcher of bucket) watcher.handle(event);
-  }
-
-  get empty(): boolean {
-    return this.byKey.size === 0;
-  }
+function handleAll(watchers: ReadonlySet<CacheWatcher> | undefined, event: CacheEvent): void {
+  if (watchers !== undefined) for (const watcher of watchers) watcher.handle(event);
 }
 
 /**
@@ -37,9 +16,9 @@ export class WatcherIndex {
   /** The number of watchers by their client's component. */
   readonly byClient = new Map<string, number>();
   private readonly everything = new Set<CacheWatcher>();
-  private readonly byNamespace = new Buckets();
-  private readonly byName = new Buckets();
-  private readonly byField = new Buckets();
+  private readonly byNamespace = new Map<string, Set<CacheWatcher>>();
+  private readonly byName = new Map<string, Set<CacheWatcher>>();
+  private readonly byField = new Map<string, Set<CacheWatcher>>();
   private readonly watchers = new Set<CacheWatcher>();
   private readonly indexedField: ((object: KubeObject) => string) | undefined;
 
@@ -59,27 +38,27 @@ export class WatcherIndex {
     const { selection } = watcher;
     this.watchers.add(watcher);
     this.count(watcher, 1);
-    if (selection.indexedValue !== undefined) this.byField.add(selection.indexedValue, watcher);
-    else if (selection.name !== undefined) this.byName.add(selection.name, watcher);
-    else if (selection.namespace !== '') this.byNamespace.add(selection.namespace, watcher);
+    if (selection.indexedValue !== undefined) addMember(this.byField, selection.indexedValue, watcher);
+    else if (selection.name !== undefined) addMember(this.byName, selection.name, watcher);
+    else if (selection.namespace !== '') addMember(this.byNamespace, selection.namespace, watcher);
     else this.everything.add(watcher);
   }
 
   delete(watcher: CacheWatcher): void {
     const { selection } = watcher;
     if (this.watchers.delete(watcher)) this.count(watcher, -1);
-    if (selection.indexedValue !== undefined) this.byField.delete(selection.indexedValue, watcher);
-    else if (selection.name !== undefined) this.byName.delete(selection.name, watcher);
-    else if (selection.namespace !== '') this.byNamespace.delete(selection.namespace, watcher);
+    if (selection.indexedValue !== undefined) deleteMember(this.byField, selection.indexedValue, watcher);
+    else if (selection.name !== undefined) deleteMember(this.byName, selection.name, watcher);
+    else if (selection.namespace !== '') deleteMember(this.byNamespace, selection.namespace, watcher);
     else this.everything.delete(watcher);
   }
 
   /** Passes the event to every watcher that may match it. */
   handle(event: CacheEvent): void {
     const { namespace = '', name = '' } = event.object.metadata;
-    if (!this.byField.empty) this.handleByField(event);
-    if (!this.byName.empty) this.byName.handle(name, event);
-    if (!this.byNamespace.empty) this.byNamespace.handle(namespace, event);
+    if (this.byField.size > 0) this.handleByField(event);
+    if (this.byName.size > 0) handleAll(this.byName.get(name), event);
+    if (this.byNamespace.size > 0) handleAll(this.byNamespace.get(namespace), event);
     for (const watcher of this.everything) watcher.handle(event);
   }
 
@@ -94,7 +73,7 @@ export class WatcherIndex {
     if (field === undefined) return;
     const after = field(event.object);
     const before = event.previous === undefined ? after : field(event.previous);
-    this.byField.handle(after, event);
-    if (before !== after) this.byField.handle(before, event);
+    handleAll(this.byField.get(after), event);
+    if (before !== after) handleAll(this.byField.get(before), event);
   }
 }

@@ -1,4 +1,5 @@
 import type { Node, Pod } from 'kubernetes-types/core/v1.d.ts';
+import { deleteMember, getOrInsert } from '../../../../protocol/collections.ts';
 import type { Typed } from '../../../apimachinery/meta.ts';
 import { bump, NodeInfo } from '../framework/node-info.ts';
 import { PodInfo } from '../framework/pod-info.ts';
@@ -159,17 +160,14 @@ export class Cache implements Snapshot {
     this.pods.set(info.uid, info);
     const node = this.byName.get(info.nodeName);
     if (node !== undefined) return this.place(info, node);
-    const orphans = this.orphans.get(info.nodeName);
-    if (orphans === undefined) this.orphans.set(info.nodeName, new Map([[info.uid, info]]));
-    else orphans.set(info.uid, info);
+    getOrInsert(this.orphans, info.nodeName, () => new Map()).set(info.uid, info);
   }
 
   private drop(info: PodInfo): void {
     this.pods.delete(info.uid);
     const node = this.byName.get(info.nodeName);
     if (node !== undefined) return this.displace(info, node);
-    const orphans = this.orphans.get(info.nodeName);
-    if (orphans?.delete(info.uid) && orphans.size === 0) this.orphans.delete(info.nodeName);
+    deleteMember(this.orphans, info.nodeName, info.uid);
   }
 
   private place(info: PodInfo, node: NodeInfo): void {

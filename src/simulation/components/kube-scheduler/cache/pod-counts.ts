@@ -1,3 +1,4 @@
+import { addMember } from '../../../../protocol/collections.ts';
 import type { Requirement, Selector } from '../../../apimachinery/labels.ts';
 import { bump, type NodeInfo } from '../framework/node-info.ts';
 import type { PodInfo } from '../framework/pod-info.ts';
@@ -126,13 +127,8 @@ export class PodCounts {
 
   private file(count: PodCount, query: PodQuery): void {
     const label = anchorOf(query.selectors);
-    if (label === undefined) {
-      this.loose.add(count);
-      return;
-    }
-    const filed = this.byLabel.get(label);
-    if (filed === undefined) this.byLabel.set(label, new Set([count]));
-    else filed.add(count);
+    if (label === undefined) this.loose.add(count);
+    else addMember(this.byLabel, label, count);
   }
 
   private clear(): void {

@@ -1,3 +1,4 @@
+import { addMember, deleteMember } from '../../../../protocol/collections.ts';
 import type { KubeObject } from '../../../apimachinery/meta.ts';
 import { type Process, Signal, type SpanId } from '../../../engine/index.ts';
 import { type ClusterEvent, type ClusterEventWithHint, eventMatches } from '../framework/cluster-event.ts';
@@ -271,21 +272,14 @@ export class SchedulingQueue {
 
   private shelve(queued: QueuedPod): void {
     this.unschedulable.set(queued.uid, queued);
-    for (const plugin of queued.unschedulablePlugins) {
-      const pods = this.refusedBy.get(plugin);
-      if (pods === undefined) this.refusedBy.set(plugin, new Set([queued]));
-      else pods.add(queued);
-    }
+    for (const plugin of queued.unschedulablePlugins) addMember(this.refusedBy, plugin, queued);
     this.unschedulableBell.notify();
   }
 
   private unshelve(uid: string): void {
     const queued = this.unschedulable.get(uid)!;
     this.unschedulable.delete(uid);
-    for (const plugin of queued.unschedulablePlugins) {
-      const pods = this.refusedBy.get(plugin);
-      if (pods?.delete(queued) && pods.size === 0) this.refusedBy.delete(plugin);
-    }
+    for (const plugin of queued.unschedulablePlugins) deleteMember(this.refusedBy, plugin, queued);
   }
 }
 

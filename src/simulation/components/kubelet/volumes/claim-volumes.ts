@@ -1,4 +1,5 @@
 import type { Node, PersistentVolume, Volume } from 'kubernetes-types/core/v1.d.ts';
+import { addMember } from '../../../../protocol/collections.ts';
 import { compareStrings } from '../../../apimachinery/equality.ts';
 import type { Typed } from '../../../apimachinery/meta.ts';
 import { isNotFound } from '../../../apimachinery/status.ts';
@@ -85,7 +86,7 @@ export class ClaimVolumes extends KubeletComponent {
           isOperation: false,
         };
       wanted.push(found);
-      if (found.unique !== undefined) this.use(found.unique, pod.metadata.uid!);
+      if (found.unique !== undefined) addMember(this.users, found.unique, pod.metadata.uid!);
     }
     for (const one of wanted) {
       const failure = yield* this.mountOne(pod, one, files, untilUs, isWanted);
@@ -124,12 +125,6 @@ export class ClaimVolumes extends KubeletComponent {
     }
     this.mounted.delete(uid);
     for (const [unique, users] of this.users) if (users.delete(uid) && users.size === 0) this.users.delete(unique);
-  }
-
-  private use(unique: string, uid: string): void {
-    const users = this.users.get(unique);
-    if (users) users.add(uid);
-    else this.users.set(unique, new Set([uid]));
   }
 
   /**
