@@ -17,6 +17,20 @@ beforeAll(async () => {
     spec: { containers: [{ name: 'c', image: 'busybox', command: ['sleep', '1000'] }] },
   });
   await post('pods', { metadata: { name: 'echo' }, spec: { containers: [{ name: 'c', image: 'traefik/whoami' }] } });
+  const site = `server { listen 80; add_header X-Color blue; add_header Set-Cookie a=b; add_header Clear-Site-Data '"*"';
+    add_header X-Text 한; add_header Content-Security-Policy 'sandbox allow-scripts allow-same-origin';
+    location /old { return 302 /new; } location /away { return 302 https://example.com/한; }
+    location /json { default_type application/json; return 200 '{'; }
+    location /js { default_type text/javascript; return 200 'alert(1)'; }
+    location /svg { default_type image/svg+xml; return 200 '<svg/>'; } }`;
+  await post('configmaps', { metadata: { name: 'site' }, data: { 'default.conf': site } });
+  await post('pods', {
+    metadata: { name: 'site' },
+    spec: {
+      containers: [{ name: 'c', image: 'nginx', volumeMounts: [{ name: 'v', mountPath: '/etc/nginx/conf.d' }] }],
+      volumes: [{ name: 'v', configMap: { name: 'site' } }],
+    },
+  });
   await post('services', {
     metadata: { name: 'web' },
     spec: { selector: labels, ports: [{ name: 'http', port: 8080, targetPort: 80 }] },
@@ -89,6 +103,24 @@ describe('a proxy', () => {
     for (const part of ['PUT /a?b=c', 'X-Color: blue', 'hello']) expect(text).toContain(part);
     expect(text).not.toContain('hidden');
     expect((await fetch(`${server.url}/api/v1/nodes/node-0/proxy/pods`, { method: 'POST' })).status).toBe(405);
+  });
+
+  const SITE = `${DEFAULT}/pods/site:80/proxy`;
+  const headersAt = async (path: string): Promise<Record<string, string>> =>
+    Object.fromEntries((await fetch(server.url + SITE + path, { redirect: 'manual' })).headers);
+
+  test("returns the response's headers, and keeps a redirect to the pod inside the proxy", async () => {
+    expect(await headersAt('/svg')).toMatchObject({ 'content-type': 'image/svg+xml', 'x-color': 'blue' });
+    expect(await headersAt('/old')).toMatchObject({ location: `${SITE}/new` });
+    expect(await headersAt('/away')).toMatchObject({ location: 'https://example.com/\xed\x95\x9c' });
+    expect(await get(`${SITE}/json`, 'application/yaml')).toEqual({ status: 200, type: 'application/json', text: '{' });
+  });
+
+  test("doesn't let a response run scripts or change a browser's state for the server's origin", async () => {
+    const headers = await headersAt('/svg');
+    expect(headers).toMatchObject({ 'content-security-policy': 'sandbox', 'x-content-type-options': 'nosniff' });
+    for (const name of ['set-cookie', 'clear-site-data']) expect(headers).not.toHaveProperty(name);
+    expect(await headersAt('/js')).toMatchObject({ 'content-type': 'text/plain' });
   });
 
   test('shows what a kubelet tells of its node', async () => {

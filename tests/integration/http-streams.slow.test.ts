@@ -298,6 +298,17 @@ describe('port-forward', () => {
     client.close();
   });
 
+  test("returns the response's headers", async () => {
+    const url = `${server.url.replace('http', 'ws')}${PODS}/web/portforward?ports=80`;
+    const client = new WebSocket(url, ['v4.channel.k8s.io']);
+    let text = '';
+    client.on('message', (data: Buffer) => void (text += data.subarray(1).toString()));
+    await new Promise((resolve) => client.once('open', resolve));
+    client.send(Buffer.from('\0GET / HTTP/1.1\r\nHost: shop\r\n\r\n'));
+    await expect.poll(() => text, { timeout: 10_000 }).toMatch(/^server: nginx\//m);
+    client.close();
+  });
+
   test('answers in texts to a client that knows no others', async () => {
     const client = new WebSocket(`${server.url.replace('http', 'ws')}${PODS}/web/portforward?ports=80`, [
       'v4.base64.channel.k8s.io',

@@ -30,4 +30,4 @@ export type { ApiAnswer, ApiSink } from './commands/api-calls.ts';
 export { mapTimestamps, mapRequestTimestamps } from './commands/timestamps.ts';
 export { STUDENT_LABEL, STUDENT_PREFIX, STUDENT_ROLE } from './policies/students.ts';
 export { HOME } from '../userland/terminal/home.ts';
-export type { PacketAnswer, RequestHeaders } from '../contracts/programs.ts';
+export type { HttpAnswer, PacketAnswer, RequestHeaders } from '../contracts/programs.ts';

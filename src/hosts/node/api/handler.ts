@@ -90,7 +90,7 @@ function place(
       else if (isStream(answer)) beginStream(outgoing, form === undefined ? 'application/json' : 'text/plain');
       else {
         const reply = replyTo(visible(answer), form, clock);
-        write(outgoing, yaml ? inYaml(reply) : reply);
+        write(outgoing, yaml && !isProxied(answer) ? inYaml(reply) : reply);
       }
     },
     onEvent: (event) => {

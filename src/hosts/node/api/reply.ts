@@ -1,6 +1,7 @@
 import {
   type ApiAnswer,
   bytesOfContent,
+  type HttpAnswer,
   isStatusFailure,
   type NonResourceResponse,
   type Status,
@@ -62,20 +63,33 @@ function retryAfter(body: unknown): Record<string, string> {
 }
 
 interface Proxied {
-  readonly http: { readonly status: number; readonly body: string };
+  readonly http: HttpAnswer;
 }
 
 export const isProxied = (response: ApiAnswer): response is ApiAnswer & { readonly body: Proxied } =>
   !('contentType' in response) && (response.body as Partial<Proxied> | undefined)?.http !== undefined;
 
-/** Passes on the response of a program in the cluster unchanged. */
+/** The headers that can't change a browser's state or rules for this server's origin. */
+const HARMLESS = /^(allow|content-(disposition|language|type)|etag|last-modified|location|retry-after|server|x-.*)$/;
+/** Headers of the connection, and cookies, which a browser shares between all ports of a host. */
+const DROPPED = /^(connection|keep-alive|trailer|transfer-encoding|upgrade|content-(length|encoding)|set-cookie)$/;
+
+/** Passes on a program's response. It has this server's origin, so it must never run as a script. */
 export function proxiedReply({ body: { http } }: { readonly body: Proxied }): Reply {
-  return { code: http.status, headers: { 'content-type': typeOfPage(http.body) }, body: bytesOfContent(http.body) };
+  const headers = Object.fromEntries(Object.entries(headersOf(http)).filter(([name]) => HARMLESS.test(name)));
+  if (/script/i.test(headers['content-type']!)) headers['content-type'] = 'text/plain';
+  const guards = { 'content-security-policy': 'sandbox', 'x-content-type-options': 'nosniff' };
+  return { code: http.status, headers: { ...headers, ...guards }, body: bytesOfContent(http.body) };
 }
 
-/** Guesses the content type, because simulated programs don't provide one. */
-export const typeOfPage = (body: string): string =>
-  /^\s*</.test(body) ? 'text/html' : /^[[{]/.test(body) ? 'application/json' : 'text/plain; charset=utf-8';
+/** A program's response headers by lowercase name, without the empty ones and those that HTTP can't carry. */
+export function headersOf({ body, location = '', headers }: HttpAnswer): Record<string, string> {
+  const kept = Object.entries({ location, ...headers })
+    .map(([name, value]) => [name.toLowerCase(), Buffer.from(value).toString('latin1')])
+    .filter(([name, value]) => /^[\w-]+$/.test(name) && /^[\t -~\x80-\xff]+$/.test(value) && !DROPPED.test(name));
+  const guess = /^\s*</.test(body) ? 'text/html' : /^[[{]/.test(body) ? JSON_TYPE : 'text/plain; charset=utf-8';
+  return { 'content-type': guess, ...Object.fromEntries(kept) };
+}
 
 /** A container's log as plain text. */
 export function logReply(response: ApiResponse<unknown>, form: LogForm, clock: WallClock): Reply {

@@ -9,7 +9,7 @@ import {
 import type { ServerHost } from '../../server-host.ts';
 import { MAX_BODY_BYTES, readBody } from '../body.ts';
 import { forwardedRequest } from '../forwarded.ts';
-import { typeOfPage } from '../reply.ts';
+import { headersOf } from '../reply.ts';
 
 /** A port of a pod. */
 export interface Target {
@@ -58,9 +58,8 @@ export class Forwards {
     const target = this.targets.get(incoming.socket)!;
     const packet = await this.ask(target, { path: url, request: forwardedRequest(method, headers, sent) });
     if (typeof packet === 'string' || packet.outcome !== 'open' || !packet.http) return void incoming.socket.destroy();
-    const { status, body } = packet.http;
-    const bytes = bytesOfContent(body);
-    outgoing.writeHead(status, { 'content-type': typeOfPage(body), 'content-length': bytes.length }).end(bytes);
+    const bytes = bytesOfContent(packet.http.body);
+    outgoing.writeHead(packet.http.status, { ...headersOf(packet.http), 'content-length': bytes.length }).end(bytes);
   }
 
   private ask({ request, port }: Target, http?: object): Promise<PacketAnswer | string> {

@@ -39,7 +39,7 @@ interface Named {
  * Proxies an HTTP request to a pod, a Service's pod, or a node. The request body is an `HttpCall`, and the response is
  * `{http}`. Source: kubernetes v1.32 pkg/registry/core/{pod,service,node}, ResourceLocation; apimachinery
  * pkg/util/proxy/transport.go, RoundTrip. Differs: the API server's proxy adds no `X-Forwarded` headers, and
- * doesn't rewrite links or redirects. A kubelet answers only GET and HEAD.
+ * doesn't rewrite links in HTML. A kubelet answers only GET and HEAD.
  */
 export function* proxy(server: ApiServer, scope: Scope): Process<ApiResponse<unknown>> {
   const { path, method, agent, headers, data } = (scope.request.body ?? {}) as Partial<HttpCall>;
@@ -107,8 +107,16 @@ function* askPort(server: ApiServer, scope: Scope, { ip, port, secure }: Locatio
   const packet = { ip, port, protocol: 'HTTP', secure, ...call };
   const reply = (yield* kernelOf(engine, machine).routing.send('', packet, about, TIMEOUT_US)) as
     PacketAnswer | { readonly outcome: 'timeout' };
-  if (reply.outcome === 'open' && reply.http !== undefined) return { http: reply.http };
+  if (reply.outcome === 'open' && reply.http !== undefined) return { http: redirected(reply.http, scope, ip) };
   return unreachable(reply.outcome === 'open' ? 'EOF' : `dial tcp ${ip}:${port}: ${dialProblems[reply.outcome]}`);
+}
+
+/** Keeps a redirect to the same pod inside the proxy. Source: apimachinery pkg/util/proxy/transport.go, rewriteURL. */
+function redirected(http: HttpAnswer, { resource, namespace, name }: Scope, ip: string): HttpAnswer {
+  const [, host = ip, path] = /^(?:(?:https?:)?\/\/([^/:]+)(?::\d+)?)?(\/(?!\/).*)$/.exec(http.location ?? '') ?? [];
+  if (path === undefined || host !== ip) return http;
+  const prefix = `/api/v1${namespace ? `/namespaces/${namespace}` : ''}/${resource.kind.resource}/${name}/proxy`;
+  return { ...http, location: path.startsWith(prefix) ? path : prefix + path };
 }
 
 const unreachable = (why: string): Status => serviceUnavailable(`error trying to reach service: ${why}`);
