@@ -114,7 +114,7 @@ export const removedInRevision = {
   encodesBytesAsText: 9,
   /** Calico's manifests install a network plugin that enforces no NetworkPolicy. */
   installsCalicoAsFlannel: 9,
-  /** For a request from a pod, the API server ignores options such as `dryRun`, and takes any patch for a merge patch. */
+  /** A pod's API request loses its patch type and options such as `dryRun`, and a probe or a hook its `httpHeaders`. */
   dropsRequestOptions: 9,
   /** Containers, nginx and redis-cli write errors to stdout, and `ssh -t` doesn't, so captured output stays the same. */
   misroutesStderr: 9,

@@ -50,7 +50,7 @@ const containers = fields({
     terminationGracePeriodSeconds timeoutSeconds`,
   ExecAction: 'command',
   GRPCAction: 'port service',
-  HTTPGetAction: 'host path port scheme',
+  HTTPGetAction: 'host httpHeaders path port scheme',
   SleepAction: 'seconds',
   TCPSocketAction: 'host port',
   SecurityContext: `allowPrivilegeEscalation appArmorProfile capabilities privileged readOnlyRootFilesystem runAsGroup
@@ -113,7 +113,6 @@ export const podFields = new Support({
       'processes and files get no SELinux labels',
     'PodSecurityContext.sysctls': "no kernel parameter changes, and the kubelet doesn't reject unsafe ones",
     'PodOS.name=windows': 'the pod runs on a Linux node, where a real kubelet would reject it',
-    'HTTPGetAction.httpHeaders': 'the request is sent without these headers',
     'VolumeMount.mountPropagation': "mounts aren't shared between the container and the node",
     [fields({ Volume: `${DISKS} csi gitRepo` })]: 'the container gets an empty directory',
     [fields({ Container: 'volumeDevices', EphemeralContainer: 'volumeDevices' })]: 'the container gets no block device',

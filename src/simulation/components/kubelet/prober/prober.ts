@@ -1,7 +1,7 @@
-import type { Container as ContainerSpec, PodStatus, Probe } from 'kubernetes-types/core/v1.d.ts';
+import type { Container as ContainerSpec, HTTPHeader, PodStatus, Probe } from 'kubernetes-types/core/v1.d.ts';
 import { expandReferences } from '../../../apimachinery/expansion.ts';
 import { type ExecResult, isCriError } from '../../../contracts/cri.ts';
-import type { PacketAnswer, PacketRequest } from '../../../contracts/programs.ts';
+import type { PacketAnswer, PacketRequest, RequestHeaders } from '../../../contracts/programs.ts';
 import { isNetworkFailure, type Process } from '../../../engine/index.ts';
 import { kernelOf, type LinuxProcess } from '../../../linux/index.ts';
 import { type KubeletContext, podAbout, type PodObject, KubeletComponent } from '../context.ts';
@@ -115,7 +115,8 @@ export class Prober extends KubeletComponent {
     const url = `${(probe.httpGet!.scheme ?? 'HTTP').toLowerCase()}://${host}:${port}${path}`;
     const secure = probe.httpGet!.scheme === 'HTTPS' ? { secure: true } : {};
     const agent = `kube-probe/${this.context.self.release.version}`;
-    const answer = yield* this.send(pod, { ip: host, port, protocol: 'HTTP', path, agent, ...secure }, probe);
+    const headers = { agent, ...headersOf(this.context, probe.httpGet!.httpHeaders) };
+    const answer = yield* this.send(pod, { ip: host, port, protocol: 'HTTP', path, ...headers, ...secure }, probe);
     if (answer === 'timeout')
       return {
         ok: false,
@@ -171,6 +172,14 @@ export class Prober extends KubeletComponent {
     );
     return isNetworkFailure(reply) ? 'timeout' : reply;
   }
+}
+
+/** Converts `httpHeaders`. Differs: a probe or a hook sends only the last of several headers with the same name. */
+export function headersOf({ self }: KubeletContext, list: readonly HTTPHeader[] | undefined): RequestHeaders {
+  if (!list || self.engine.leniency.dropsRequestOptions) return {};
+  const all = Object.fromEntries(list.map(({ name, value }) => [name.toLowerCase(), value]));
+  const { host, 'user-agent': agent, ...headers } = all;
+  return { headers, ...(host && { host }), ...(agent !== undefined && { agent: agent || '-', isProbe: true }) };
 }
 
 /** An image override passes every kind of probe, on any host and port, unless it hangs. */

@@ -4,6 +4,7 @@ import type { PacketAnswer } from '../../../contracts/programs.ts';
 import { Future, isNetworkFailure, type Process } from '../../../engine/index.ts';
 import { kernelOf } from '../../../linux/index.ts';
 import { type KubeletContext, podAbout, type PodObject, podText, KubeletComponent } from '../context.ts';
+import { headersOf } from '../prober/prober.ts';
 import { rpcText } from './cri-client.ts';
 import { containerField } from './fields.ts';
 import type { PodCache } from './pod-cache.ts';
@@ -63,7 +64,7 @@ export class HookRunner extends KubeletComponent {
   private *http(
     pod: PodObject,
     container: Container,
-    { host, port, path = '/', scheme = 'HTTP' }: NonNullable<LifecycleHandler['httpGet']>,
+    { host, port, path = '/', scheme = 'HTTP', httpHeaders }: NonNullable<LifecycleHandler['httpGet']>,
   ): Process<string | undefined> {
     const { self } = this.context;
     if (this.context.isHollow()) return undefined;
@@ -74,7 +75,7 @@ export class HookRunner extends KubeletComponent {
       typeof port === 'number' ? port : (spec?.ports?.find(({ name }) => name === port)?.containerPort ?? 0);
     // The pod's IP address may not be in its status yet.
     const ip = host || this.cache.newest(pod.metadata.uid!).sandbox?.ip || this.context.hostIp;
-    const packet = { ip, port: number, protocol: 'HTTP', path } as const;
+    const packet = { ip, port: number, protocol: 'HTTP', path, ...headersOf(this.context, httpHeaders) } as const;
     const reply = yield* self.engine.network.call<PacketAnswer>(
       self,
       kernelOf(self.engine, self.machine).actor,
