@@ -139,11 +139,12 @@ export interface ContainerConfig extends ContainerRole, ContainerLimits {
    */
   readonly lastWords?: { readonly path: string; readonly orLog: boolean };
   /**
-   * The container's declared ports, and whether the pod waits for it to exit. They determine the behavior of unknown
-   * images. Both default to none.
+   * The container's declared ports, whether the pod waits for it to exit, and whether a person runs its command. They
+   * determine the behavior of unknown images.
    */
   readonly ports?: readonly number[];
   readonly isTask?: boolean;
+  readonly isTyped?: boolean;
   /** The container whose PID namespace this one shares, if any. */
   readonly target?: string;
   /** The pod's annotations, which programs in the catalog may read. */

@@ -124,7 +124,7 @@ export interface ProgramIo extends ProgramAccount {
   readonly note: (line: string) => void;
   /** True for the command of an exec probe or a lifecycle hook. */
   readonly isProbe?: boolean;
-  /** True if a person ran the program, with `exec` or at a shell's prompt. It then never pretends to succeed. */
+  /** True if a person ran the program, with `exec`, `run -i`, `debug` or a prompt. It never pretends to succeed. */
   readonly isTyped?: boolean;
   /** If absent, stdin is at EOF. */
   readonly stdin?: ProgramInput;
@@ -209,7 +209,7 @@ export interface RequestHeaders {
   readonly requests?: number;
   /** The index of such a batch among its sender's, so that a Service spreads batches evenly. */
   readonly turn?: number;
-  /** Set if an exec probe sends it. */
+  /** Set if a probe sends it without the kubelet's `User-Agent`. */
   readonly isProbe?: boolean;
   /** The client uses the Unix socket of the server on this port, so bind addresses don't apply. */
   readonly viaUnixSocket?: boolean;

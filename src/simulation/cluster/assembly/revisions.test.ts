@@ -56,6 +56,9 @@ const examples: Readonly<Record<string, Example>> = {
     setup: 'kubectl run vault --image=hashicorp/vault',
     ...succeeds('kubectl exec vault -- vault status'),
   },
+  '9: a placeholder that a person attaches to': succeeds(
+    'true | kubectl run -i --rm attached --restart=Never --image=hashicorp/vault -- vault status',
+  ),
   dropsRequestOptions: {
     setup:
       'kubectl run caller --image=curlimages/curl -- sleep 1d; kubectl create sa caller; kubectl create rolebinding caller --clusterrole=edit --serviceaccount=default:caller',

@@ -68,6 +68,7 @@ export class Containers {
       args: config.args,
       ports: config.ports,
       isTask: config.isTask,
+      isTyped: config.isTyped,
       env: config.env,
       ownVariables: config.ownVariables,
       memoryLimitBytes: config.memoryLimitBytes,
@@ -265,11 +266,11 @@ export class Containers {
   mainIo(record: ContainerRecord, process: LinuxProcess): ProgramIo {
     const { runtime } = this;
     const io = this.ioOf(record, (line) => writeLine(runtime, record, line), process);
-    const { stdin, tty } = record.status;
+    const { stdin, tty, isTyped } = record.status;
     if (stdin !== undefined) record.stdin = new Stdin(tty === true, (text) => record.console?.echo(text));
     const write = (text: string): void => writeText(runtime, record, text);
     const writeError = (text: string): void => writeText(runtime, record, text, !tty);
-    return Object.assign(io, { stdin: record.stdin, write, writeError });
+    return Object.assign(io, { stdin: record.stdin, write, writeError, isTyped });
   }
 
   filesOf(record: ContainerRecord): GuardedFiles {

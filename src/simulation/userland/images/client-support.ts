@@ -6,8 +6,8 @@ export const mongoMethods = new Support({
   implemented: 'db.dropDatabase db.getCollection db.getCollectionNames db.getName db.getSiblingDB db.version',
   implementedText: 'finding, inserting, updating and deleting documents, and `ping`',
   noted: {
-    'db.createCollection db.hello': 'it does nothing, and always reports success',
-    'db.adminCommand db.createUser db.runCommand rs.add rs.initiate rs.status':
+    'db.hello': 'it does nothing, and always reports success',
+    'db.adminCommand db.createCollection db.createUser db.runCommand rs.add rs.initiate rs.status':
       'it does nothing, and reports success unless a person runs it',
   },
   unsupported: { 'db.* rs.* sh.* aggregate bulkWrite distinct findOneAndUpdate replaceOne': 'it fails here' },

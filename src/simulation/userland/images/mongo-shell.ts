@@ -25,7 +25,7 @@ import { mongoMethods } from './client-support.ts';
 import { refuseToRun } from './unsimulated-command.ts';
 
 /** The methods that only report success, for init scripts and probes. */
-const PRETENDED = /^(db\.(adminCommand|runCommand|createUser)|rs\.(add|initiate|status))$/;
+const PRETENDED = /^(db\.(adminCommand|runCommand|createCollection|createUser)|rs\.(add|initiate|status))$/;
 const withValue = ['host', 'port', 'eval', 'username', 'password', 'authenticationDatabase'];
 
 /** The shell's server, credentials and current database. */

@@ -21,6 +21,7 @@ import { bindingsOf } from '../nginx/site.ts';
 import { isFull } from '../write-file.ts';
 import { NO_SPACE } from '../../contracts/no-space.ts';
 import { notSimulatedNote } from '../../contracts/support.ts';
+import { refuseToRun } from './unsimulated-command.ts';
 
 const versions = ['1.29.4', '1.28.1', '1.27.5', '1.26.3', '1.25.5', '1.24.0', '1.23.4', '1.22.1', '1.21.6', '1.20.2'];
 const log = (io: ProgramCall['io'], level: string, text: string): string => {
@@ -71,8 +72,10 @@ function* run({ io, out, words, err: stderr }: ProgramCall, build: Build): Progr
   const err = io.spec.leniency?.misroutesStderr ? out : stderr;
   const { version, port, notices } = build;
   const { options } = optionsOf(words, 'cgsp');
-  if (words[0].startsWith('/etc/init.d/'))
-    io.note(notSimulatedNote(words[0], 'it always starts nginx. To reload, run nginx -s reload'));
+  const isScript = words[0].startsWith('/etc/init.d/');
+  const hasNoEffect = isScript ? words[1] !== 'start' : options.has('s') && options.get('s') !== 'reload';
+  if (hasNoEffect && io.isTyped) return refuseToRun({ io, err }, words.join(' '));
+  if (isScript) io.note(notSimulatedNote(words[0], 'it always starts nginx. To reload, run nginx -s reload'));
   if (options.has('v') || options.has('V')) return (err(`nginx version: nginx/${version}\n`), 0);
   const path = options.get('c') ?? CONFIGURATION;
   const loaded = yield* load(io, port, path);
@@ -244,7 +247,7 @@ function shown({ io, out, err }: Pick<ProgramCall, 'io' | 'out' | 'err'>, loaded
   return code;
 }
 
-/** `nginx -s SIGNAL`. Only `reload` has an effect; other signals just return an exit code. */
+/** `nginx -s SIGNAL`. Only `reload` has an effect; in a script or a hook, other signals just return an exit code. */
 function signalled(io: ProgramIo, loaded: Loaded, signal: string, err: (text: string) => void): number {
   const master = masters.get(io.files);
   if (!master) {

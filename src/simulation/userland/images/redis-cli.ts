@@ -5,6 +5,7 @@ import type { ProgramCall } from './image.ts';
 import { redisCommands } from './client-support.ts';
 import { redisServerSettings } from './server-support.ts';
 import { notSimulatedNote } from '../../contracts/support.ts';
+import { refuseToRun } from './unsimulated-command.ts';
 
 /**
  * Runs `redis-cli -h cache get visits`, or reads commands line by line if none is given. Source: redis 7
@@ -19,6 +20,8 @@ export function* redisCli({ words, input, io, out, err: stderr, variables }: Pro
   const isTerminal = io.stdin?.tty === true;
   const place = `${host}:${port}`;
   const run = function* (command: string): ProgramMain {
+    const ignored = ignoredSetting(command);
+    if (ignored && io.isTyped) return refuseToRun({ io, err }, `CONFIG SET ${ignored}`);
     const heard = yield* say(io, host, port, password === undefined ? command : `auth:${password} ${command}`);
     if (heard === 'unresolved') return (err(`Could not connect to Redis at ${place}: Name or service not known\n`), 1);
     if ('failed' in heard) {
@@ -26,7 +29,7 @@ export function* redisCli({ words, input, io, out, err: stderr, variables }: Pro
       return (err(`Could not connect to Redis at ${place}: ${why[heard.failed]}\n`), 1);
     }
     out(shown(heard.answer.text ?? '', isTerminal));
-    const note = noteOn(command, heard.answer.text ?? '');
+    const note = ignored ? notSimulatedNote(`Redis' CONFIG SET ${ignored}`) : noteOn(command, heard.answer.text ?? '');
     if (note) io.note(note);
     return heard.answer.text?.startsWith('-') && !isTerminal ? 1 : 0;
   };
@@ -41,14 +44,20 @@ export function* redisCli({ words, input, io, out, err: stderr, variables }: Pro
   }
 }
 
+/** What a `CONFIG SET` names that the running server wouldn't apply. */
+function ignoredSetting(command: string): string | undefined {
+  const [verb, action, name, _value, more] = command.match(/"(?:\\.|[^"\\])*"|'[^']*'|\S+/g) ?? [];
+  if (name === undefined || `${verb} ${action}`.toLowerCase() !== 'config set') return undefined;
+  if (more !== undefined) return 'with several settings';
+  return /^(bind|port|replicaof|slaveof)$/.test(name) || redisServerSettings.check(name).note ? name : undefined;
+}
+
 function noteOn(command: string, reply: string): string | undefined {
-  const [name, first, second = ''] = command.trim().toLowerCase().split(/\s+/);
+  const [name, first] = command.trim().toLowerCase().split(/\s+/);
   if (reply.startsWith('-'))
     return reply.startsWith('-ERR unknown command') ? redisCommands.check(name).note : undefined;
   if (name === 'role' || (name === 'info' && first !== 'persistence' && first !== 'keyspace'))
     return notSimulatedNote(`most of Redis' ${name.toUpperCase()}`, 'it has few fields, and never counts a replica');
-  if (name === 'config' && first === 'set' && redisServerSettings.check(second).note)
-    return notSimulatedNote(`Redis' ${second}`);
   return undefined;
 }
 

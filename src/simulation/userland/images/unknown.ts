@@ -71,8 +71,8 @@ export function* work({ io, words, err }: ProgramCall): ProgramMain {
   const isMounted = words[0].startsWith('/') && io.files.isVolume(words[0]) && io.files.space(words[0]).isReadOnly;
   const isMissing = /\s/.test(words[0]) || (isMounted && io.files.read(words[0]) === undefined);
   if (isMissing && !io.spec.leniency?.omitsServerNotes) return (err(`${notFound(words[0])}\n`), 127);
-  if (io.isTyped) return refuseToRun({ io, err }, words[0]);
   const name = words[0] === '/entrypoint' ? 'the entrypoint' : words[0];
+  if (io.isTyped) return refuseToRun({ io, err }, name);
   const note = notSimulatedNote(`${name} in ${io.spec.image}`, "it's assumed to exist and to succeed");
   // Under the earlier rules, a script may have saved this output.
   if (refuses(io.spec.leniency, 4)) err(`${note}\n`);

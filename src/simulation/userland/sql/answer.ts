@@ -56,9 +56,9 @@ const DEFINITION =
 
 /**
  * Executes a client's SQL. Differs: MySQL, MariaDB and PostgreSQL support tables, rows, constraints, joins, grouping,
- * users, privileges and transactions that are sent in one piece. Views, subqueries and similar features return a "not
- * supported" error. A script's functions and triggers are skipped with a note, and a typed write that would fire such a
- * trigger fails.
+ * users, privileges and transactions that are sent in one piece. Views, schemas, subqueries and similar features return
+ * a "not supported" error. A script's schemas, functions and triggers are skipped with a note, and a typed write that
+ * would fire such a trigger fails.
  */
 export function answerSql(server: Server, { sql, user, database, isScript }: Asked): Told {
   const { io, store, isMysql, version, words, skipped } = server;
@@ -96,7 +96,8 @@ export function answerSql(server: Server, { sql, user, database, isScript }: Ask
       session.skipsReferences = switches.findLast(({ index }) => index < at)?.[1] !== undefined;
       if (!skipsChecks && all.length === 1 && /^(begin|start|set\s+foreign_key_checks\W+0)\b/i.test(text))
         unsimulated('a transaction or setting that spans requests');
-      const skipping = skipped ?? (isScript && !skipsChecks && DEFINITION.test(text) ? ignored : undefined);
+      const isDefinition = DEFINITION.test(text) || (!isMysql && /^create\s+schema\b/i.test(text));
+      const skipping = skipped ?? (isScript && !skipsChecks && isDefinition ? ignored : undefined);
       const outcome = skipping ? skipping.run(session, text) : session.run(text);
       if (outcome) results.push(outcome);
     } catch (error) {

@@ -24,6 +24,8 @@ class Parser extends TableParser {
 
   private any(word: string): Statement {
     if (this.is('select')) return this.select();
+    const namesSchema = !this.dialect.isMysql && (this.is('create', 'schema') || this.is('drop', 'schema'));
+    if (namesSchema && !this.dialect.skipsChecks) this.unsupported(`${word.toUpperCase()} SCHEMA`);
     if (this.accept('create')) return this.create();
     if (this.accept('drop')) return this.drop();
     if (this.accept('insert')) return this.insert();

@@ -2,7 +2,7 @@ import type { FileAttributes } from '../../contracts/programs.ts';
 import { kubeglassNote } from '../../contracts/support.ts';
 import { baseName, exists, isDirectory } from '../shell/world.ts';
 import { accountsIn, idOf } from './accounts.ts';
-import type { ToolCall } from './call.ts';
+import type { ContainerCall, ToolCall } from './call.ts';
 import { changedMode } from './file-mode.ts';
 import { optionsOf } from './options.ts';
 
@@ -46,7 +46,7 @@ function unknownAccount(call: ToolCall, kind: string, owner: string): number {
   if (world.knowsAccounts?.() !== false)
     return fail(call, world.isGnu ? `invalid ${kind}: '${owner}'` : `unknown ${kind} ${owner}`);
   call.err(`${kubeglassNote(`the users of this image aren't known, so ${call.words[0]} ${owner} has no effect.`)}\n`);
-  return 0;
+  return (call as Partial<ContainerCall>).io?.isTyped ? 1 : 0;
 }
 
 function fail({ words, err, world }: ToolCall, text: string): number {

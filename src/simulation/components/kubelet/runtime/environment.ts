@@ -15,7 +15,8 @@ import type { NewerEnvVarSource } from '../../../kinds/core/pod/newer-fields.ts'
 import type { VolumeManager } from '../volumes/manager.ts';
 import { valueInFile } from './env-file.ts';
 import { roleOf } from './role.ts';
-import { isTask } from './task.ts';
+import { isTask, isTyped } from './task.ts';
+import { refuses } from '../../../contracts/leniency.ts';
 
 const NOTHING: readonly string[] = Object.freeze([]);
 const NO_ANNOTATIONS: Readonly<Record<string, string>> = Object.freeze({});
@@ -88,6 +89,7 @@ export class Environment extends KubeletComponent {
       ...lastWordsOf(spec),
       ...(spec.ports ? { ports: [...spec.ports.map(({ containerPort }) => containerPort), ...probePorts(spec)] } : {}),
       ...(isTask(pod, spec, this.context.self.engine.leniency.guessesImageContents) ? { isTask: true } : {}),
+      ...(isTyped(pod, spec) && refuses(this.context.self.engine.leniency, 9) ? { isTyped: true } : {}),
       ...('targetContainerName' in spec && spec.targetContainerName
         ? { target: spec.targetContainerName as string }
         : {}),

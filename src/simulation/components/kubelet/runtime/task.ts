@@ -15,3 +15,13 @@ export function isTask({ metadata, spec }: PodObject, container: Container, igno
   const isInJob = metadata.ownerReferences?.some(({ kind }) => kind === 'Job') === true;
   return ignoresPorts || isInJob || !looksLikeServer(container);
 }
+
+/** Whether a person runs the container's command, as with `kubectl run -i` or `kubectl debug`. */
+export function isTyped(pod: PodObject, container: Container): boolean {
+  const { name, stdin, stdinOnce, command, args } = container;
+  if (pod.spec!.ephemeralContainers?.some((one) => one.name === name)) return true;
+  if (!stdin || pod.metadata.ownerReferences?.length || looksLikeServer(container)) return false;
+  if (pod.spec!.initContainers?.some((one) => one.name === name)) return false;
+  // `kubectl run -i` sets `stdinOnce`. Without a command, a pod that restarts runs the image's server.
+  return isTask(pod, container) || (stdinOnce === true && (command ?? args) !== undefined);
+}
