@@ -46,7 +46,7 @@ export class ImageCollector extends KubeletComponent {
     else
       this.fail(
         this.context.self.release.has('ExplainsFullImageDisk')
-          ? `Insufficient free disk space on the node's image filesystem (${percent}% of ${(capacity / 2 ** 30).toFixed(1)} GiB used). Failed to free sufficient space by deleting unused images (freed ${freed} bytes). Investigate disk usage, as it could be used by active images, logs, volumes, or other data.`
+          ? `Insufficient free disk space on the node's image filesystem (${percent}% of ${(capacity / (1 << 30)).toFixed(1)} GiB used). Failed to free sufficient space by deleting unused images (freed ${freed} bytes). Investigate disk usage, as it could be used by active images, logs, volumes, or other data.`
           : `Failed to garbage collect required amount of images. Attempted to free ${wanted} bytes, but only found ${freed} bytes eligible to free.`,
         percent,
       );
