@@ -164,16 +164,16 @@ describe('the HTTP door', () => {
       spec: { nodeName: 'node-0', containers: [{ name: 'c', image: 'nginx' }] },
     });
     await ask('POST', '/kubeglass/v1/clock', { advanceMs: 5_000 });
-    const socket = new WebSocket(
-      `${server.url.replace('http', 'ws')}/api/v1/namespaces/default/pods/shell/exec?container=c&command=sh&command=-c&command=echo%20hi%3B%20exit%203`,
-      ['v5.channel.k8s.io'],
-    );
+    const url = `${server.url.replace('http', 'ws')}/api/v1/namespaces/default/pods/shell/exec?container=c&command=sh&command=-c&command=echo%20hi%3B%20exit%203`;
+    const withoutStreams = new WebSocket(url, ['v5.channel.k8s.io']);
+    expect(String(await new Promise((done) => withoutStreams.once('error', done)))).toContain('400');
+    const socket = new WebSocket(`${url}&stdout=true`, ['v5.channel.k8s.io']);
     const frames: Buffer[] = [];
     socket.on('message', (data: Buffer) => frames.push(data));
     await new Promise((done, fail) => socket.once('close', done).once('error', fail));
-    expect(frames.map((frame) => frame[0])).toEqual([1, 3]);
-    expect(frames[0].subarray(1).toString()).toBe('hi\n');
-    expect(JSON.parse(frames[1].subarray(1).toString())).toMatchObject({
+    expect(frames.map((frame) => frame[0])).toEqual([1, 1, 3]);
+    expect(frames.slice(0, 2).map((frame) => frame.subarray(1).toString())).toEqual(['', 'hi\n']);
+    expect(JSON.parse(frames[2].subarray(1).toString())).toMatchObject({
       status: 'Failure',
       details: { causes: [{ reason: 'ExitCode', message: '3' }] },
     });

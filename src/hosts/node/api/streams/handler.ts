@@ -72,22 +72,23 @@ export class StreamHandler {
   }
 
   private session(stream: StreamRequest, incoming: IncomingMessage, socket: Duplex, head: Buffer): void {
+    const wanted = ['stdin', 'stdout', 'stderr'].filter((name) => isTrue(stream.url.searchParams.get(name) ?? 'false'));
     const session = new Session(this.serverHost, stream, (session, refusal) => {
       if (refusal === 'gone') socket.destroy();
       else if (refusal !== undefined) refuse(socket, refusal);
-      else this.connect(session, stream, incoming, socket, head);
+      else if (wanted.length === 0) refuse(socket, badRequest('you must specify at least 1 of stdin, stdout, stderr'));
+      else this.connect(session, wanted, incoming, socket, head);
     });
     socket.once('close', () => session.hangUp());
   }
 
   private connect(
     session: Session,
-    { url }: StreamRequest,
+    wanted: readonly string[],
     incoming: IncomingMessage,
     socket: Duplex,
     head: Buffer,
   ): void {
-    const wanted = ['stdin', 'stdout', 'stderr'].filter((name) => isTrue(url.searchParams.get(name) ?? 'false'));
     if (isSpdy(incoming)) return serveSession(beginSpdy(incoming, socket, head), session, ['error', ...wanted]);
     this.accept(incoming, socket, head, (client) => {
       const outlet = channelOutlet(client, wanted, (data) => session.hear(data));
