@@ -139,9 +139,7 @@ export const controllerRoles: Readonly<Record<string, string>> = {
     sign certificates.k8s.io signers kubernetes.io/legacy-unknown,kubernetes.io/kube-apiserver-client,kubernetes.io/kube-apiserver-client-kubelet,kubernetes.io/kubelet-serving
     create authorization.k8s.io subjectaccessreviews
     ${events}`,
-  // Differs: pvc-protection-controller may update a PVC's status in every version, not only from v1.37 on.
   'pvc-protection-controller': `read,update core persistentvolumeclaims
-    update core persistentvolumeclaims/status
     read core pods
     ${events}`,
   'pv-protection-controller': `read,update core persistentvolumes

@@ -1,5 +1,6 @@
 import type { Subject } from 'kubernetes-types/rbac/v1.d.ts';
 import type { KubeObject } from '../../../apimachinery/meta.ts';
+import type { Release } from '../../../versions/index.ts';
 import { clusterBindings } from './cluster-bindings.ts';
 import { type BootstrapRole, clusterRoles } from './cluster-roles.ts';
 import { controllerRoles } from './controller-roles.ts';
@@ -20,11 +21,14 @@ export interface BootstrapObject {
 }
 
 /** Returns the default roles and bindings. Aggregated roles already have their rules filled in. */
-export function bootstrapPolicy(): readonly BootstrapObject[] {
+export function bootstrapPolicy(release?: Release): readonly BootstrapObject[] {
+  const roles = { ...controllerRoles };
+  if (release?.has('PersistentVolumeClaimUnusedSinceTime'))
+    roles['pvc-protection-controller'] += '\nupdate core persistentvolumeclaims/status';
   return [
     ...[
       ...clusterRoles,
-      ...Object.entries(controllerRoles).map(([name, rules]) => ({ name: `system:controller:${name}`, rules })),
+      ...Object.entries(roles).map(([name, rules]) => ({ name: `system:controller:${name}`, rules })),
     ].map(clusterRole),
     ...clusterBindings.map(({ name, subjects }) => clusterBinding(name, name, subjects)),
     ...Object.keys(controllerRoles).map((name) =>

@@ -26,7 +26,7 @@ export function* writeBootstrapPolicy(server: ApiServer): Process<void> {
   const { naming } = server.self.engine;
   const isMissing = ({ group = RBAC_GROUP, resource, object: { metadata } }: BootstrapObject): boolean =>
     resources.get(group, resource)?.cached(metadata.namespace ?? '', metadata.name!) === undefined;
-  const missing = [...bootstrapPolicy(), ...flowControl(server.clock.now())].filter(isMissing);
+  const missing = [...bootstrapPolicy(server.self.release), ...flowControl(server.clock.now())].filter(isMissing);
   const entries = missing.map((one) => {
     const place = placeOf(server, one);
     return { place, object: born(one.object, server.clock.now(), naming.next('kube-apiserver/rbac-uid', place.key)) };
