@@ -314,9 +314,14 @@ spec:
     ...workers({ count: 3 }),
     hollow: true,
   }),
-  scenario('workloads that are already running', ['running workloads', 'kubectl'], [], {
-    ...workers({ count: 3 }),
-    dns: true,
-    running: [{ name: 'web', image: 'httpd', replicas: 3 }],
-  }),
+  scenario(
+    'workloads that are already running',
+    ['running workloads', 'kubectl', 'container images', 'container tools', 'more controllers'],
+    [],
+    {
+      ...workers({ count: 3 }),
+      dns: true,
+      running: [{ name: 'web', image: 'httpd', replicas: 3 }],
+    },
+  ),
 ];
