@@ -56,9 +56,11 @@ const examples: Readonly<Record<string, Example>> = {
     setup: 'kubectl run vault --image=hashicorp/vault',
     ...succeeds('kubectl exec vault -- vault status'),
   },
-  '9: a placeholder that a person attaches to': succeeds(
-    'true | kubectl run -i --rm attached --restart=Never --image=hashicorp/vault -- vault status',
-  ),
+  '9: a placeholder that a person attaches to': {
+    // Before revision 7, this starts the server, and the examples after it would never run.
+    on: 'alone',
+    ...succeeds('true | kubectl run -i --rm attached --restart=Never --image=hashicorp/vault -- vault status'),
+  },
   dropsRequestOptions: {
     setup:
       'kubectl run caller --image=curlimages/curl -- sleep 1d; kubectl create sa caller; kubectl create rolebinding caller --clusterrole=edit --serviceaccount=default:caller',
@@ -302,6 +304,7 @@ const examples: Readonly<Record<string, Example>> = {
 };
 
 const topologies = {
+  alone: workers({ count: 1 }),
   shared: { ...workers({ count: 2, storage: true, dns: true }), ingress: true },
   bare: { ...workers({ count: 1 }), bare: true },
   latest: { ...workers({ count: 1 }), kubernetesVersion: LATEST_VERSION },

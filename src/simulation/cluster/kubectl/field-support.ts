@@ -51,6 +51,7 @@ const containers = fields({
   ExecAction: 'command',
   GRPCAction: 'port service',
   HTTPGetAction: 'host httpHeaders path port scheme',
+  HTTPHeader: 'name value',
   SleepAction: 'seconds',
   TCPSocketAction: 'host port',
   SecurityContext: `allowPrivilegeEscalation appArmorProfile capabilities privileged readOnlyRootFilesystem runAsGroup
