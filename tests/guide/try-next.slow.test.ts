@@ -106,12 +106,12 @@ test('each result leads to something new, and a second visit skips what was done
   const again = await open(shop);
   markTried(again.store, tried);
   const labels: unknown[] = [];
-  for (const id of ['live-zones', 'outage', 'import', 'live-ha', 'live-cloud', 'live-gpu', 'capstone']) {
+  for (const id of ['live-tiers', 'live-zones', 'outage', 'import', 'live-ha', 'live-cloud', 'live-gpu', 'capstone']) {
     labels.push((await again.offer())?.label);
     markTried(again.store, [id]);
   }
   expect(labels.join('\n')).toMatch(
-    /whole zone\n.*outage\n.*YAML\n.*highly available.*\n.*cloud.*\n.*GPUs\nThe capstone/,
+    /three tiers\n.*whole zone\n.*outage\n.*YAML\n.*highly available.*\n.*cloud.*\n.*GPUs\nThe capstone/,
   );
   expect((await again.offer())?.label).toBe('Delete a pod');
 }, 60_000);

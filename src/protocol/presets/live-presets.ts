@@ -1,11 +1,11 @@
-// The clusters that open with a running shop, each to show one thing. Links name them, so a released one never changes.
+// The clusters that open with a running app, each to show one thing. Links name them, so a released one never changes.
 import { LATEST_VERSION } from '../../simulation/versions/names.ts';
 import { CURRENT_REVISION } from '../sessions/revision.ts';
 import type { SessionFile } from '../sessions/session-file.ts';
-import { liveSetupOf, outsideZoneB, type Details } from './shop-setup.ts';
+import { liveSetupOf, outsideZoneB, tiersSetupOf, type Details } from './shop-setup.ts';
 import { workers, type NodeSpec, type Topology, type WorkersOptions } from '../scenarios/topology.ts';
 
-export const livePresetIds = ['live-zones', 'live-ha', 'live-cloud', 'live-gpu'] as const;
+export const livePresetIds = ['live-tiers', 'live-zones', 'live-ha', 'live-cloud', 'live-gpu'] as const;
 export type LivePresetId = (typeof livePresetIds)[number];
 
 /** Every node is Ready by then, also behind an election and in a cloud. */
@@ -17,11 +17,13 @@ const cluster = (options: WorkersOptions): Topology => ({
   networkPlugin: options.cloud ? 'routed-policy' : 'policy',
 });
 
-function shopOn(topology: Topology, details: Partial<Details> = {}): SessionFile {
-  const commands = liveSetupOf(NODES_READY_US, details);
+function running(topology: Topology, commands: SessionFile['commands']): SessionFile {
   const playheadUs = commands.at(-1)!.atUs + 30_000_000;
   return { version: 1, naming: 'asked', revision: CURRENT_REVISION, seed: 'shop', topology, commands, playheadUs };
 }
+
+const shopOn = (topology: Topology, details: Partial<Details> = {}): SessionFile =>
+  running(topology, liveSetupOf(NODES_READY_US, details));
 
 /** Gives each zone its share of the pods, but lets replacements start when a zone is lost. */
 const spread = {
@@ -64,6 +66,7 @@ const gpuNode = (node: NodeSpec, index: number): NodeSpec => ({
 const withGpus = cluster({ name: 'A shop with GPUs', count: 2, zones: ['zone-a'] });
 
 export const livePresets: Readonly<Record<LivePresetId, SessionFile>> = {
+  'live-tiers': running(cluster({ name: 'Three tiers', count: 2, zones: ['zone-a'] }), tiersSetupOf(NODES_READY_US)),
   'live-zones': shopOn(cluster({ name: 'A shop in 3 zones', count: 6 }), {
     replicas: 6,
     shopPod: spread,

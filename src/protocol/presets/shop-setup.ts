@@ -1,4 +1,4 @@
-// The objects and commands that the demo shops are made of.
+// The objects and commands that the demo apps are made of.
 import type { Behavior } from '../behaviors/behavior.ts';
 import type { LoggedCommand } from '../sessions/session-file.ts';
 
@@ -76,11 +76,11 @@ const applied = (body: { readonly metadata: object }) => ({
 export const shopTraffic = { type: 'traffic', service: 'shop', requestsPerSecond: 12 } as const;
 
 /**
- * The commands that set up the shop. They're in the log so that they can be explained. They're API requests instead of
+ * The commands that create objects. They're in the log so that they can be explained. They're API requests instead of
  * kubectl commands, so that the first render doesn't need kubectl's code.
  */
-export const setupOf = (fromUs: number, details: Details): readonly LoggedCommand[] => [
-  ...[...objectsOf(details), ...(details.more ?? [])].map(({ group, resource, body }, index): LoggedCommand => ({
+const creating = (fromUs: number, objects: NonNullable<Details['more']>) =>
+  objects.map(({ group, resource, body }, index): LoggedCommand => ({
     atUs: fromUs + index * 100_000,
     command: {
       type: 'api',
@@ -96,7 +96,10 @@ export const setupOf = (fromUs: number, details: Details): readonly LoggedComman
         body: applied(body),
       },
     },
-  })),
+  }));
+
+export const setupOf = (fromUs: number, details: Details): readonly LoggedCommand[] => [
+  ...creating(fromUs, [...objectsOf(details), ...(details.more ?? [])]),
   // Traffic starts once the pods are ready, so that no request fails.
   {
     atUs: fromUs + (details.startsInUs ?? 10_000_000),
@@ -147,3 +150,36 @@ export const addedShop = (hasDns: boolean): { readonly behavior: Behavior; reado
   behavior: hasDns ? shopBehavior : { ...shopBehavior, calls: [] },
   manifest: JSON.stringify({ apiVersion: 'v1', kind: 'List', items: objectsOf(liveDetails).map(({ body }) => body) }),
 });
+
+const postgres = deployment('db', 1, 'postgres:17', 5432, {
+  env: [
+    { name: 'POSTGRES_PASSWORD', value: 'demo' },
+    { name: 'PGDATA', value: '/var/lib/postgresql/data/pg' },
+  ],
+  volumeMounts: [{ name: 'data', mountPath: '/var/lib/postgresql/data' }],
+});
+const claim = { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } };
+const db = {
+  ...postgres,
+  kind: 'StatefulSet',
+  spec: { ...postgres.spec, serviceName: 'db', volumeClaimTemplates: [{ metadata: { name: 'data' }, spec: claim }] },
+};
+
+const tierBehaviors: Behavior[] = [
+  { workload: 'default/web', image: 'nginx', calls: [{ address: 'http://api', keepAlive: true }] },
+  { workload: 'default/api', image: 'nginx', calls: [{ address: 'db:5432', keepAlive: true }] },
+];
+
+/** The set-up of three tiers: web calls api, which calls db. `fromUs` is when the nodes are Ready. */
+export const tiersSetupOf = (fromUs: number): readonly LoggedCommand[] => [
+  { atUs: fromUs - 100_000, command: { type: 'behavior', behaviors: tierBehaviors } },
+  ...creating(fromUs, [
+    { group: 'apps', resource: 'deployments', body: deployment('web', 2, 'nginx:1.27', 80, {}) },
+    { group: 'apps', resource: 'deployments', body: deployment('api', 2, 'nginx:1.27', 80, {}) },
+    { group: 'apps', resource: 'statefulsets', body: db },
+    { group: '', resource: 'services', body: service('web', 80, { type: 'NodePort' }) },
+    { group: '', resource: 'services', body: service('api', 80) },
+    { group: '', resource: 'services', body: service('db', 5432) },
+  ]),
+  { atUs: fromUs + 30_000_000, command: { type: 'traffic', service: 'web', requestsPerSecond: 20 } },
+];

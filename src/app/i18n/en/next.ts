@@ -14,6 +14,11 @@ export const next = {
   badRelease: 'Release a broken version',
   overload: 'Overload the shop',
   stop: 'Stop etcd',
+  'live-tiers': {
+    open: 'An app with three tiers',
+    title: 'Every request passes through three tiers.',
+    text: 'Users reach `web`, which calls `api`, which calls `db`. Each call goes to a Service, and then to one of its pods.',
+  },
   'live-zones': {
     open: 'Lose a whole zone',
     title: 'What happens when a whole zone fails?',

@@ -5,6 +5,7 @@ export const shell = {
     unnamed_other: '{{count}} workers',
     presets: {
       shop: 'A small shop',
+      'live-tiers': 'Three tiers',
       'live-zones': 'A shop in 3 zones',
       'live-ha': 'An HA shop',
       'live-cloud': 'A shop in a cloud',
@@ -86,6 +87,7 @@ export const shell = {
   startWith: 'Start from',
   purposes: {
     shop: 'Lose a node',
+    'live-tiers': 'Follow calls to a database',
     'live-zones': 'Lose a zone',
     'live-ha': 'Lose etcd members',
     'live-cloud': 'Add nodes under load',

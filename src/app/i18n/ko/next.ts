@@ -16,6 +16,11 @@ export const next: Translation<typeof english> = {
   badRelease: '잘못된 버전 배포',
   overload: '쇼핑몰에 과부하 걸기',
   stop: 'etcd 중지',
+  'live-tiers': {
+    open: '3계층 앱',
+    title: '모든 요청은 세 계층을 거칩니다.',
+    text: '사용자가 `web`에 접속하면 `web`은 `api`를, `api`는 `db`를 호출합니다. 각 호출은 서비스를 거쳐 그 서비스의 파드 중 하나로 전달됩니다.',
+  },
   'live-zones': {
     open: '영역 하나 통째로 끄기',
     title: '영역 하나가 통째로 멈추면?',

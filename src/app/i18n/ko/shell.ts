@@ -8,6 +8,7 @@ export const shell: Translation<typeof english> = {
     unnamed_other: '워커 {{count}}개',
     presets: {
       shop: '작은 쇼핑몰',
+      'live-tiers': '3계층 앱',
       'live-zones': '영역 3개의 쇼핑몰',
       'live-ha': '고가용성 쇼핑몰',
       'live-cloud': '클라우드의 쇼핑몰',
@@ -89,6 +90,7 @@ export const shell: Translation<typeof english> = {
   startWith: '시작 구성',
   purposes: {
     shop: '노드 장애',
+    'live-tiers': '데이터베이스까지 호출 추적',
     'live-zones': '영역 장애',
     'live-ha': 'etcd 멤버 장애',
     'live-cloud': '부하에 따른 노드 추가',

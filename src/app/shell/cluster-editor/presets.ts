@@ -23,7 +23,7 @@ export const presetIds = [
 ] as const;
 export type PresetId = (typeof presetIds)[number];
 
-/** The clusters in the menu and the palette: those with a running shop, the empty ones, and the large ones. */
+/** The clusters in the menu and the palette: those with a running app, the empty ones, and the large ones. */
 export const menuGroups = [
   ['shop', ...livePresetIds],
   ['bare', 'minikube', 'one', 'three'],

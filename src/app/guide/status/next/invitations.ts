@@ -5,6 +5,7 @@ import { nodesIn, stepOf } from '../../../kit/steps/names.ts';
 import { kubectl, strikeAll } from '../../../kit/gestures/actions.ts';
 import { store } from '../../../state/index.ts';
 import type { Action } from '../../document/model.ts';
+import { DEMO_NODE } from '../usePullableNode.ts';
 import { sendToShop } from './shop.ts';
 
 const ZONE = 'zone-b';
@@ -35,6 +36,11 @@ spec:
 `;
 
 type Step = (actions: readonly ActionRecord[], language: Language) => Action | false;
+
+const loseNode: Step = (actions, language) => {
+  const label = translate('next', language)('powerOff', { node: DEMO_NODE });
+  return actions.length === 0 && { label, icon: 'power', run: () => strikeAll('power-off', [DEMO_NODE]) };
+};
 
 const loseZone: Step = (actions, language) => {
   const { world } = store();
@@ -83,6 +89,7 @@ const useGpus: Step = (actions, language) => {
 };
 
 const steps: Readonly<Record<LivePresetId, Step>> = {
+  'live-tiers': loseNode,
   'live-zones': loseZone,
   'live-ha': loseEtcd,
   'live-cloud': changeLoad,
