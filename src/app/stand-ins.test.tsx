@@ -1,13 +1,12 @@
 import { act, render, screen, waitFor } from '@testing-library/react';
 import { userEvent } from '@testing-library/user-event';
 import { expect, test, vi } from 'vitest';
-import { shows } from '../../tests/harness/app/find.ts';
 import { openCluster } from '../../tests/harness/cluster-tab.ts';
 import { openStore } from '../../tests/harness/component.ts';
 import { givenBefore, shop } from '../protocol/index.ts';
 import { describeStandIn } from './kit/stand-ins/describe.ts';
 import { ResponseNotes } from './panels/terminal/FollowRequest.tsx';
-import { PodStandIns } from './kit/stand-ins/PodStandIns.tsx';
+import { PodStandIns, WorkloadStandIns } from './kit/stand-ins/PodStandIns.tsx';
 import { imageProblemsOf } from './kit/stand-ins/problems.ts';
 import { PodField } from './stage/nodes/PodField.tsx';
 import { StageText } from './views/text/StageText.tsx';
@@ -33,7 +32,7 @@ async function open(container: object, seconds = 60) {
   return { ...tab, ...cluster, lastCommand, problems: () => imageProblemsOf(tab.store, [KEY]) };
 }
 
-test("the status says that it can't run an unknown image, and its offer makes the pod a marked stand-in", async () => {
+test("the status says that it can't run an unknown image, and its offer makes the pod a stand-in that looks like any pod", async () => {
   const { store, wait } = await open({ image: UNKNOWN, livenessProbe: failingProbe }, 400);
   render(
     <>
@@ -47,15 +46,14 @@ test("the status says that it can't run an unknown image, and its offer makes th
   await userEvent.click(await screen.findByRole('button', OFFER));
   await wait(10);
   const pod = screen.getByRole('button', { name: 'app' });
-  expect(pod).toHaveAttribute('aria-description', 'Running, stand-in');
-  expect(pod).toHaveClass('pod--stand-in');
-  await shows('A pod with a corner mark runs a stand-in', screen.getByRole('status', { name: 'Caption' }));
+  expect(pod).toHaveAttribute('aria-description', 'Running');
+  expect(pod.outerHTML).not.toContain('stand-in');
   await waitFor(() => expect(screen.queryByRole('button', OFFER)).toBeNull());
   expect(store.playback.getState().upcoming).toEqual([]);
   const { method, about } = store.marks.lastAct(Infinity)!;
   expect(describeStandIn(method, about, 'en')).toBe(`Using a stand-in for ${UNKNOWN}, with a start-up time of 5 s.`);
   render(<StageText onClose={ignore} />);
-  expect(await screen.findByRole('list', { name: 'Pods on node-1' })).toHaveTextContent(/app Running · stand-in/);
+  expect(await screen.findByRole('list', { name: 'Pods on node-1' })).toHaveTextContent(/app Running · \d+ restarts$/);
 });
 
 test('the inspector offers a stand-in for a failed pull, sets its start-up time and turns it off', async () => {
@@ -150,4 +148,15 @@ test("the inspector's form names a wrong field, keeps the input, and confirms a 
     type: 'behavior',
     behaviors: [{ workload: 'default/app', image: UNKNOWN, memory: '120Mi', calls: [{ address: 'db:1' }] }],
   });
+});
+
+test("a workload's inspector says that its pods run a stand-in, and what that means", async () => {
+  const { run, wait, kubectl } = await open({ image: 'nginx' }, 20);
+  await run({ type: 'stand-in', images: [UNKNOWN] });
+  await kubectl(`create deployment worker --image=${UNKNOWN}`);
+  await wait(20);
+  render(<WorkloadStandIns objectKey="deployments/default/worker" />);
+  expect(screen.getByRole('region', { name: 'Stand-in' })).toHaveTextContent(
+    "This workload's pods run a stand-in. A stand-in replaces the real program.",
+  );
 });

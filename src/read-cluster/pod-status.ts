@@ -3,7 +3,6 @@ import type { ObjectRecord } from '../protocol/index.ts';
 import { isPoweredOff, nodeHealthOf } from './nodes.ts';
 import { hasFinished, nodeNameOf } from './pods.ts';
 import { memoized } from '../protocol/collections.ts';
-import { runsStandIn } from './containers.ts';
 import { isReady } from './objects.ts';
 import type { World } from '../world/world.ts';
 
@@ -32,8 +31,6 @@ export interface PodStatus {
   readonly restarts: number;
   /** The image of the pod's first container. */
   readonly image: ShortImage;
-  /** Whether any of the pod's containers is a stand-in. */
-  readonly isStandIn: boolean;
   /** When taint eviction will delete the pod, in virtual µs. Undefined if no eviction is scheduled. */
   readonly evictedAtUs: number | undefined;
 }
@@ -52,7 +49,6 @@ export const podStatusOf = memoized((record: ObjectRecord): PodStatus => {
     tone: statusTone(word, ready),
     ready,
     restarts: pod?.restarts ?? 0,
-    isStandIn: runsStandIn(record),
     evictedAtUs: pod?.evictedAtUs,
     image: shortImage(object['spec']?.containers?.[0]?.image ?? ''),
   };

@@ -77,7 +77,6 @@ function sentencesOf(situation: Situation): string[] {
     ...rest,
     ...(topic === 'problem' ? situation.problem!.effects : []),
     topic !== 'load' && !load?.isStrained && load?.scaling,
-    facts.hasStandIns === true && /^(create|rollout|fault|)$/.test(action?.kind ?? '') && t('standIn.key'),
     action && caveat,
     action?.isShared && translate('steps', language)('shared'),
   );

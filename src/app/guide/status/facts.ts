@@ -7,7 +7,6 @@ import { createdUs, splitObjectKey } from '../../../read-cluster/objects.ts';
 import { isActive, nodeNameOf } from '../../../read-cluster/pods.ts';
 import type { BareStep } from '../../kit/components/use-bare-step.ts';
 import { allowsStandIns, imageProblemsOf } from '../../kit/stand-ins/problems.ts';
-import { runsStandIn } from '../../../read-cluster/containers.ts';
 import { nodeFailureOf } from '../../../read-cluster/node-failure.ts';
 import type { Outage } from '../../../read-cluster/outage.ts';
 import { readOutages } from '../../kit/failures/useOutage.ts';
@@ -78,7 +77,6 @@ export interface StatusFacts {
   readonly invitesPull?: boolean;
   /** The failing images for which a stand-in can be offered. */
   readonly imageProblems?: readonly ImageProblem[];
-  readonly hasStandIns?: boolean;
   /** Other people have chosen some of the objects' names. */
   readonly hidesNames?: boolean;
   /** The viewer's namespace, if they are a student in a class's shared cluster. */
@@ -126,7 +124,7 @@ export function readFacts(store: Store, given: Pick<StatusFacts, 'exploring' | '
     isPast: isPast(state),
     isLocked: state.isLocked,
     pods,
-    ...standInFacts(store),
+    imageProblems: imageProblemsIn(store),
     users,
     failMost: /^(most|none)$/.test(
       requestOutcomesOf(failingShare(store.tallies.between(nowUs - RECENT_US, nowUs), nowUs)),
@@ -254,16 +252,13 @@ function filterFacts(
 /** Looking at every pod of a busy cluster several times a second would slow the page down. */
 const MAX_EXAMINED_PODS = 200;
 
-function standInFacts(store: Store): Pick<StatusFacts, 'imageProblems' | 'hasStandIns'> {
+function imageProblemsIn(store: Store): StatusFacts['imageProblems'] {
   const { world } = store;
   const running = world.ownPods.keys('').slice(-MAX_EXAMINED_PODS);
   const keys = [...running, ...world.pendingPods.keys('').slice(-MAX_EXAMINED_PODS)].filter(
     (key) => world.filter.shows(key) && (!store.isInClass || !key.startsWith('pods/student-')),
   );
-  return {
-    imageProblems: allowsStandIns(store) ? imageProblemsOf(store, keys) : [],
-    hasStandIns: !store.largeCluster.exists && running.some((key) => runsStandIn(world.object(key)!)),
-  };
+  return allowsStandIns(store) ? imageProblemsOf(store, keys) : [];
 }
 
 /** Agrees with what the stage says about the users. */

@@ -226,7 +226,6 @@ export const stage = {
     replaced: 'replaced',
     static: 'static pod',
     staticHelp: 'The kubelet starts a static pod from a file on its node, without the scheduler or the API server.',
-    standIn: 'stand-in',
     notReady: 'Not ready',
     short: {
       pull: 'Pull error',

@@ -2,6 +2,7 @@
 export const standIns = {
   title: 'Stand-in',
   runs: 'This pod runs a stand-in.',
+  workloadRuns: "This workload's pods run a stand-in.",
   meaning:
     "A stand-in replaces the real program. It answers with 200 unless its behavior or a failed call causes an error. You can test your manifests, but not your app's code.",
   pull: "This image can't be pulled. Check its name and tag. Kubeglass's simulated registry doesn't have your private or local images.",
@@ -23,5 +24,4 @@ export const standIns = {
   invalid: 'Enter a whole number from 0 to {{max}}.',
   set: 'Set',
   turnOff: 'Turn off this stand-in',
-  legend: 'A pod with a corner mark runs a stand-in instead of its real image.',
 };

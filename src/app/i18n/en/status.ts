@@ -61,7 +61,6 @@ export const status = {
       many: '{{number}} applications',
     },
     cannotRun: "Kubeglass can't run this image.",
-    key: 'A pod with a corner mark runs a stand-in, not the real program.',
   },
   cannotMove:
     "**Pods can't move between nodes**, so your drag asked to delete {{name}}. A replacement is a new pod, and the scheduler picks its node.",

@@ -247,7 +247,6 @@ export const stage: Translation<typeof english> = {
     static: '스태틱 파드',
     staticHelp:
       '스태틱 파드(static pod)는 kubelet이 스케줄러나 API 서버 없이 노드에 있는 파일을 읽어 시작하는 파드입니다.',
-    standIn: '모의 프로그램',
     notReady: 'Ready 아님',
     short: {
       pull: '받기 실패',

@@ -4,6 +4,7 @@ import type { Translation } from '../translation.ts';
 export const standIns: Translation<typeof english> = {
   title: '모의 프로그램',
   runs: '이 파드는 모의 프로그램(stand-in)을 실행합니다.',
+  workloadRuns: '이 워크로드의 파드는 모의 프로그램(stand-in)을 실행합니다.',
   meaning:
     '모의 프로그램은 실제 프로그램 대신 실행되며, 동작 설정이나 호출 실패로 오류가 나지 않는 한 200으로 응답합니다. 매니페스트는 시험할 수 있지만 앱의 코드는 시험할 수 없습니다.',
   pull: '이 이미지를 받을 수 없습니다. 이름과 태그를 확인하세요. Kubeglass의 가상 레지스트리에는 비공개 이미지나 로컬 이미지가 없습니다.',
@@ -23,5 +24,4 @@ export const standIns: Translation<typeof english> = {
   invalid: '0부터 {{max}}까지의 정수를 입력하세요.',
   set: '설정',
   turnOff: '모의 프로그램 끄기',
-  legend: '모서리에 삼각형이 있는 파드는 실제 이미지 대신 모의 프로그램을 실행합니다.',
 };

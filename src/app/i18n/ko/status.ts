@@ -63,7 +63,6 @@ export const status: Translation<typeof english> = {
       many: '애플리케이션 {{number}}개',
     },
     cannotRun: 'Kubeglass가 실행할 수 없는 이미지입니다.',
-    key: '모서리에 표시가 있는 파드는 실제 프로그램 대신 모의 프로그램(stand-in)을 실행합니다.',
   },
   cannotMove:
     '**파드는 다른 노드로 옮길 수 없어서** {{name}}의 삭제를 요청했습니다. 대체 파드는 새 파드이며, 그 노드는 스케줄러가 고릅니다.',

@@ -10,23 +10,12 @@ import { store } from '../../state/index.ts';
 import { BehaviorForm } from './BehaviorForm.tsx';
 import { isStandIn, specOf } from '../../../read-cluster/containers.ts';
 import { wantedForm } from './edit-behavior.ts';
-import { allowsStandIns } from './problems.ts';
 import './behavior.css';
 
 /** A form for each of a pod's containers that is a stand-in or a placeholder, or that has a behavior. */
 export function PodBehaviors({ pod }: { readonly pod: ObjectRecord }) {
   const statuses: readonly ContainerStatus[] = pod.object['status']?.containerStatuses ?? [];
   return statuses.map((status) => <ContainerBehavior key={status.name} pod={pod} status={status} />);
-}
-
-/** The same for a workload, through one of its pods. */
-export function WorkloadBehaviors({ objectKey }: { readonly objectKey: string }) {
-  const { world, playback } = store();
-  const key = useStore(world.ownPods.cell(''), (keys) =>
-    keys.find((one) => world.object(one) && topOwnerKeyOf(world, world.object(one)!) === objectKey),
-  );
-  const pod = useStore(world.cell('objects', key ?? ''));
-  return useStore(playback, () => allowsStandIns(store())) && pod && <PodBehaviors pod={pod} />;
 }
 
 function ContainerBehavior({ pod, status }: { readonly pod: ObjectRecord; readonly status: ContainerStatus }) {

@@ -6,14 +6,24 @@ import { useTexts } from '../../i18n/index.ts';
 import { store, viewUsEvery } from '../../state/index.ts';
 import { Button } from '../../ui/index.ts';
 import { isStandIn, specOf, statusesOf } from '../../../read-cluster/containers.ts';
+import { topOwnerKeyOf } from '../../../read-cluster/owners.ts';
 import { allowsStandIns, imageProblemsOf } from './problems.ts';
 import { sendStandIn } from './send.ts';
 import { StandInOffer } from './StandInOffer.tsx';
 import { PodBehaviors } from './PodBehaviors.tsx';
 import './stand-ins.css';
 
+/** The same as `PodStandIns` for a workload, through one of its pods. */
+export function WorkloadStandIns({ objectKey }: { readonly objectKey: string }) {
+  const { world } = store();
+  const key = useStore(world.ownPods.cell(''), (keys) =>
+    keys.find((one) => world.object(one) && topOwnerKeyOf(world, world.object(one)!) === objectKey),
+  );
+  return key && <PodStandIns podKey={key} isForWorkload />;
+}
+
 /** The inspector's section about a pod's stand-ins, or the offer of one if its image fails. */
-export function PodStandIns({ podKey }: { readonly podKey: string }) {
+export function PodStandIns({ podKey, isForWorkload }: { readonly podKey: string; readonly isForWorkload?: true }) {
   const { t } = useTexts('standIns');
   const { world, playback, lesson } = store();
   const pod = useStore(world.cell('objects', podKey));
@@ -36,12 +46,11 @@ export function PodStandIns({ podKey }: { readonly podKey: string }) {
   if (images.size + problems.length === 0) return behaviors;
   return (
     <>
-      {problems.length === 0 && behaviors}
       <section className="pod-stand-ins" aria-label={t('title')}>
         {problems.length > 0 && <StandInOffer problems={problems} />}
         {images.size > 0 && (
           <p>
-            <i className="stand-in-sample" /> <b>{t('runs')}</b> {t('meaning')}
+            <b>{t(isForWorkload ? 'workloadRuns' : 'runs')}</b> {t('meaning')}
           </p>
         )}
         {[...images].map((image) => {
@@ -55,7 +64,7 @@ export function PodStandIns({ podKey }: { readonly podKey: string }) {
           );
         })}
       </section>
-      {problems.length > 0 && behaviors}
+      {behaviors}
     </>
   );
 }

@@ -18,8 +18,8 @@ const RouterActions = lazy(() => import('./RouterActions.tsx').then((module) => 
 /** Loaded lazily, because most pods send no requests. */
 const PodRequests = lazy(() => import('./requests/PodRequests.tsx').then((module) => module.PodRequests));
 const PodStandIns = lazy(() => import('../../kit/stand-ins/PodStandIns.tsx').then((module) => module.PodStandIns));
-const WorkloadBehaviors = lazy(() =>
-  import('../../kit/stand-ins/PodBehaviors.tsx').then((module) => module.WorkloadBehaviors),
+const WorkloadStandIns = lazy(() =>
+  import('../../kit/stand-ins/PodStandIns.tsx').then((module) => module.WorkloadStandIns),
 );
 const StaticPodNote = lazy(() => import('./StaticPodNote.tsx').then((module) => module.StaticPodNote));
 const ObjectNotes = lazy(() => import('./ObjectNotes.tsx').then((module) => module.ObjectNotes));
@@ -41,7 +41,7 @@ export function Overview({ target }: { readonly target: Target }) {
       {target.key.startsWith('services/') && <OpenService objectKey={target.key} />}
       {target.key.startsWith('pods/') && <StaticPodNote podKey={target.key} />}
       {target.key.startsWith('pods/') && <PodStandIns podKey={target.key} />}
-      {/^(deployments|statefulsets|daemonsets)\//.test(target.key) && <WorkloadBehaviors objectKey={target.key} />}
+      {/^(deployments|statefulsets|daemonsets)\//.test(target.key) && <WorkloadStandIns objectKey={target.key} />}
       {target.kind === 'object' && <ObjectNotes objectKey={target.key} />}
       <Reach target={target} />
       {ROUTERS.test(target.key) && <RouterActions objectKey={target.key} />}

@@ -13,7 +13,6 @@ const tones: readonly Tone[] = ['ok', 'wait', 'bad', 'lost', 'done'];
 /** The legend for the stage's components and symbols, shown while nothing is selected. */
 export function StageKey({ onClose }: { readonly onClose: () => void }) {
   const { t } = useTexts('panels');
-  const { t: tStandIns } = useTexts('standIns');
   const language = useLanguage();
   const parts = useIntroduced();
   const { largeCluster } = store();
@@ -53,7 +52,6 @@ export function StageKey({ onClose }: { readonly onClose: () => void }) {
         {!largeCluster.exists && (
           <Sign sign={<i className="stage-key__pod stage-key__pod--version" />} text={t('key.stripe')} />
         )}
-        {!largeCluster.exists && <Sign sign={<i className="stand-in-sample" />} text={tStandIns('legend')} />}
       </dl>
       {!largeCluster.exists && <Nodes />}
       <Messages />

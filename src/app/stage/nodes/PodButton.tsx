@@ -72,7 +72,7 @@ export const PodButton = memo(function PodButton(props: PodButtonProps) {
   const isSigned = useIsGuarded(record);
   if (!record) return null;
   const view = podStatusOf(record);
-  const notes = (view.isStandIn ? `, ${t('pod.standIn')}` : '') + (load ? `, ${describeLoad(load)}` : '');
+  const notes = load ? `, ${describeLoad(load)}` : '';
   const hasBadges = !still && (size === 'large' || size === 'card');
   const place: CSSProperties = { width, height, marginLeft: x, marginTop: y };
   const className = classNames(
@@ -81,7 +81,6 @@ export const PodButton = memo(function PodButton(props: PodButtonProps) {
     lost && `pod--${lost}`,
     lost === 'unreachable' && view.phase === 'Running' && 'pod--running',
     isTerminating(record) && 'pod--terminating',
-    view.isStandIn && 'pod--stand-in',
     load && 'pod--busy',
     gone && 'pod--gone',
     note?.transit && `pod--${note.transit}`,

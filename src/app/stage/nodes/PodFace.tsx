@@ -191,8 +191,7 @@ function CardFace(props: LabeledProps) {
   // Three lines would touch a low pod's outline.
   const isInline = !isOwn && spare <= Number(spare < room && height < 58) && suffix !== '' && bothWidth <= titleWidth;
   const note =
-    spare > Number(suffix !== '') &&
-    (view.isStandIn ? t('pod.standIn') : isStaticPod(record) ? t('pod.static') : namespaceMark(record, Infinity)?.text);
+    spare > Number(suffix !== '') && (isStaticPod(record) ? t('pod.static') : namespaceMark(record, Infinity)?.text);
   const most = height < 40 ? 12 : height >= 58 && (spare > 1 || height - podHeightFor(room) >= 4) ? 17 : 14;
   return (
     <>

@@ -134,7 +134,6 @@ function Pod({ item, origin }: Placed<PodItem>) {
     `drawn-pod drawn-pod--${state}`,
     item.width <= SMALL_POD && 'drawn-pod--small',
     item.isOpen && 'drawn-pod--open',
-    item.isStandIn && 'drawn-pod--stand-in',
     useIsSelected(key) && 'is-selected',
     isLinked && 'is-linked',
   );

@@ -136,8 +136,6 @@ export interface PodItem extends Rect {
   readonly description: string;
   /** Draws only its outline, for a pod with things inside it. */
   readonly isOpen: boolean;
-  /** It runs a stand-in instead of its real program, and gets a corner mark. */
-  readonly isStandIn?: boolean;
   readonly part?: StagePart | undefined;
   readonly children: readonly Item[];
 }

@@ -66,16 +66,13 @@ export function drawPod(sheet: Sheet, world: World, record: ObjectRecord, box: R
     if (width < 64) return sheet.icon(icon, { x: x + width / 2 - 7, y: y + height / 2 - 7 }, 14);
     const hasDetail = height >= 38 && detail !== '';
     const top = y + Math.min(8, (height - (hasDetail ? 33 : 17)) / 2);
-    // The usual icon gives way to the name and to a stand-in's corner mark. Any other icon moves clear of the mark.
-    const hasIcon = icon !== Box || (!view.isStandIn && sheet.widthOf(label, { bold: true }) <= width - 30);
-    const inset = view.isStandIn ? 25 : 20;
-    if (hasIcon) sheet.icon(icon, { x: x + width - inset, y: top + 1.5 }, 14);
-    sheet.text(label, { x: x + 7, y: top, bold: true, maxWidth: width - (hasIcon ? inset + 10 : 12) });
+    // The usual icon gives way to the name.
+    const hasIcon = icon !== Box || sheet.widthOf(label, { bold: true }) <= width - 30;
+    if (hasIcon) sheet.icon(icon, { x: x + width - 20, y: top + 1.5 }, 14);
+    sheet.text(label, { x: x + 7, y: top, bold: true, maxWidth: width - (hasIcon ? 30 : 12) });
     if (hasDetail) sheet.text(detail, { x: x + 7, y: top + 17, size: 12, mono: true, maxWidth: width - 12 });
   };
-  const { isStandIn } = view;
-  const notes = [options.note, isStandIn && translate('stage')('pod.standIn')];
-  const description = [describePod(view), ...notes].filter(Boolean).join(', ');
+  const description = [describePod(view), options.note].filter(Boolean).join(', ');
   const facts = {
     key: keyOf(record),
     name: view.name,
@@ -83,7 +80,7 @@ export function drawPod(sheet: Sheet, world: World, record: ObjectRecord, box: R
     status: view.status,
     part: options.part,
   };
-  sheet.pod({ x, y, width, height, ...facts, state, isOpen, isStandIn, description }, options.draw ?? face);
+  sheet.pod({ x, y, width, height, ...facts, state, isOpen, description }, options.draw ?? face);
 }
 
 export interface HeaderOptions {

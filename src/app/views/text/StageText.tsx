@@ -133,14 +133,13 @@ function Pods({ title, keys, cause }: PodsProps) {
       {keys.slice(0, MAX_PODS).map((key) => {
         const record = store().world.object(key);
         if (!record) return null;
-        const { name, tone, status, restarts, isStandIn } = podStatusOf(record);
+        const { name, tone, status, restarts } = podStatusOf(record);
         const { namespace } = splitObjectKey(key);
         const actual = podState(t, cause, record);
         return (
           <li key={key}>
             <Name target={{ kind: 'object', key }} name={name} />{' '}
             {actual === undefined ? <StatusDot tone={tone}>{status}</StatusDot> : <Actual text={actual} />}
-            {isStandIn && ` · ${tStage('pod.standIn')}`}
             {restarts > 0 && ` · ${tStage('pod.restarts', { count: restarts })}`}
             {namespace !== 'default' && ` · ${namespace}`}
           </li>

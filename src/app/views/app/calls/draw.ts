@@ -71,7 +71,6 @@ function legendOf(painter: GraphPainter, detail: Detail): string {
     ...newsOf(painter, detail),
     guesses.length === 0 ? t('calls.legend.arrows') : fits(long) ? long : t(`calls.legend.${how}.short`, values),
     graph.edges.some(({ state }) => state === 'idle') && t('calls.legend.idle'),
-    detail.shown.some((one) => one.type === 'row' && one.isStandIn) && t('calls.legend.standIn'),
   ].filter((part) => part !== false);
   return parts.reduce((line, part) => (fits(`${line} ${part}`) ? `${line} ${part}` : line));
 }

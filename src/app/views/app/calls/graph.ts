@@ -1,5 +1,4 @@
 import { splitObjectKey } from '../../../../read-cluster/objects.ts';
-import { podStatusOf } from '../../../../read-cluster/pod-status.ts';
 import { percentOf, loadOf } from '../../../state/queries/traffic.ts';
 import type { WorkloadCall } from '../../../state/queries/calls.ts';
 import type { World } from '../../../state/index.ts';
@@ -19,8 +18,7 @@ function cardOfRow(world: World, row: Row): Card {
     .flatMap(({ key, state }) => (state === 'dead' ? [] : (loadOf(world, key) ?? [])))
     .filter((one) => one.waiting > 0 || percentOf(one) >= BUSY)
     .sort((a, b) => b.waiting - a.waiting || percentOf(b) - percentOf(a));
-  const isStandIn = row.pods.some(({ key }) => podStatusOf(world.object(key)!).isStandIn);
-  return { type: 'row', key: row.key, name: world.filter.labelOf(row.namespace, row.name), row, isStandIn, load };
+  return { type: 'row', key: row.key, name: world.filter.labelOf(row.namespace, row.name), row, load };
 }
 
 function cardOfAddress(world: World, key: string): Card {

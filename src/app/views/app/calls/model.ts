@@ -10,7 +10,7 @@ export type Card = Named &
   (
     | { readonly type: 'users' | 'missing' | 'host' }
     | { readonly type: 'router'; readonly router: Router }
-    | { readonly type: 'row'; readonly row: Row; readonly isStandIn: boolean; readonly load: LoadReading | undefined }
+    | { readonly type: 'row'; readonly row: Row; readonly load: LoadReading | undefined }
   );
 
 export interface Result {

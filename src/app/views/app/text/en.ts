@@ -71,7 +71,6 @@ export const appView = {
         short: 'Arrows are calls, mostly guessed.',
       },
       idle: 'Pale: no recent calls.',
-      standIn: 'Marked corner: runs a stand-in.',
       hidden_one: "{{count}} arrow of {{name}} isn't shown.",
       hidden_other: "{{count}} arrows of {{name}} aren't shown.",
     },

@@ -74,7 +74,6 @@ export const appView: Translation<typeof en> = {
         short: '화살표는 호출이며, 대부분 추정했습니다.',
       },
       idle: '옅은 선: 최근 호출 없음.',
-      standIn: '모서리 표시: 모의 프로그램 실행.',
       hidden_one: '{{name}}의 화살표 {{count}}개는 표시되지 않았습니다.',
       hidden_other: '{{name}}의 화살표 {{count}}개는 표시되지 않았습니다.',
     },
