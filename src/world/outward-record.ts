@@ -1,4 +1,4 @@
-import type { ActorRecord, MachineRecord, TableName, TableRecord } from '../protocol/index.ts';
+import type { ActorRecord, MachineRecord, Reading, TableName, TableRecord } from '../protocol/index.ts';
 import type { World } from './world.ts';
 
 /** The processes whose state anyone can see: users know their own results, and `kubectl top` prints the metrics. */
@@ -15,7 +15,7 @@ export function listedPods(keys: readonly string[], { isConcealed, filter }: Pic
  * and all look alike. Null if nothing is left.
  */
 export function outwardRecord(table: TableName, record: TableRecord): TableRecord | null {
-  if (table === 'objects') return record;
+  if (table === 'objects' || (table === 'readings' && (record as Reading).type === 'slots')) return record;
   if (table === 'machines') {
     const { filled: _, ...machine } = record as MachineRecord;
     return { ...machine, powered: true };

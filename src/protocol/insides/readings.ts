@@ -114,7 +114,17 @@ export interface ApiRequestReading extends Subject {
   readonly atUs: number;
 }
 
+/** Where the stage draws a node's pods. The node's name is '' for the pods without one. */
+export interface SlotsReading extends Subject {
+  readonly type: 'slots';
+  /** The key of the pod in each slot. A pod that has left stays listed until its slot is reused or its gap closes. */
+  readonly pods: readonly string[];
+  /** The number of slots to make room for. */
+  readonly room: number;
+}
+
 export type Reading =
+  | SlotsReading
   | ApiRequestReading
   | LoadReading
   | CallsReading

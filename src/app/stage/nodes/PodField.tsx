@@ -7,7 +7,7 @@ import { MorePods, useVisibleSlots } from './MorePods.tsx';
 import { PodButton, type Lost } from './PodButton.tsx';
 import type { LineExit } from './pod-line.ts';
 import { PodTrace } from './PodTrace.tsx';
-import { placeAt, type Occupancy } from './slots.ts';
+import { placeAt } from './slots.ts';
 import { useGrid } from './useGrid.ts';
 import { usePodSlots } from './usePodSlots.ts';
 import { SharedGridContext, useSharedField } from './shared-grid.ts';
@@ -25,7 +25,7 @@ export interface PodFieldProps {
   readonly exit?: LineExit;
 }
 
-/** The pods of a node. Each keeps its slot for its lifetime. */
+/** The pods of a node. Each has the slot that the cluster's history gave it. */
 export const PodField = memo(function PodField({ node, width, height, lost, exit }: PodFieldProps) {
   const { t } = useTexts('stage');
   const { world } = useAppStore();
@@ -33,17 +33,14 @@ export const PodField = memo(function PodField({ node, width, height, lost, exit
   const keys = useMemo(() => listedPods(all, { isConcealed, filter: world.filter }), [all, isConcealed, world]);
   const notes = useContext(PodNotesContext);
   const traces = useTraces(node, keys, notes);
-  const occupancy = usePodSlots(
-    useMemo(() => (traces.length > 0 ? [...keys, ...traces] : keys), [keys, traces]),
-    node === '',
-  );
-  const places = placesOf(occupancy);
+  const drawn = useMemo(() => (traces.length > 0 ? [...keys, ...traces] : keys), [keys, traces]);
+  const { slots: allSlots, leaving, places } = usePodSlots(node, drawn);
   const { grid, ref } = useGrid(places, useSharedField(node, places, { width, height }));
   const { marks } = useContext(AttachmentsContext);
-  const slots = useVisibleSlots(occupancy.slots, grid);
+  const slots = useVisibleSlots(allSlots, grid);
   useReportedPlaces(node, grid, slots);
   const hidden = keys.filter((key) => !slots.has(key)).length;
-  const shown = [...occupancy.keys, ...occupancy.leaving.keys()].filter((key) => slots.has(key));
+  const shown = [...drawn, ...leaving].filter((key) => slots.has(key));
   const hasRoom = useContext(SharedGridContext)?.isOneRow === true && grid.size !== 'dot';
   return (
     <div ref={ref} className="pod-field" style={{ width, height }}>
@@ -59,7 +56,7 @@ export const PodField = memo(function PodField({ node, width, height, lost, exit
             note={notes[key]}
             below={hasRoom ? height - y - grid.height : 0}
             lost={lost}
-            gone={occupancy.leaving.has(key)}
+            gone={leaving.includes(key)}
             first={key === shown[0]}
             mark={marks[key]}
             t={t}
@@ -88,6 +85,3 @@ function useTraces(node: string, pods: readonly string[], notes: PodNotes): read
     .join();
   return useMemo(() => (keys === '' ? [] : keys.split(',')), [keys]);
 }
-
-/** One more than the highest slot in use. */
-const placesOf = ({ slots }: Occupancy): number => Math.max(0, ...slots.values()) + 1;

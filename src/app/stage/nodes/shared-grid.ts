@@ -1,14 +1,12 @@
-import { createContext, useContext, useEffect, useLayoutEffect, useMemo, useState } from 'react';
+import { createContext, useContext, useLayoutEffect, useMemo, useState } from 'react';
 import { useStore } from 'zustand';
 import { createStore, type StoreApi } from 'zustand/vanilla';
-import type { ActionRecord } from '../../../protocol/index.ts';
 import { listedPods, useAppStore } from '../../state/index.ts';
-import { currentAction, useStageValue } from '../../kit/steps/useShownAction.ts';
 import { LayersContext } from '../layers/layers.ts';
 import type { Layout } from '../layout/layout.ts';
 import { nodeRegions } from '../layout/node-card.ts';
 import { NamesContext } from '../useNames.ts';
-import { gridFor, isSameField, nextGrid, placeAt, podHeightFor, reservedIn, type Field, type Grid } from './slots.ts';
+import { gridFor, nextGrid, placeAt, podHeightFor, reservedIn, type Field, type Grid } from './slots.ts';
 import { keysReadBy } from '../object-layers/read-labels.ts';
 import { ObjectLayerContext } from '../object-layers/useObjectLayer.ts';
 
@@ -19,8 +17,6 @@ interface SharedGrid {
   /** The grid of the fullest node, which sets the size of every node's pods. */
   readonly grid: Grid;
   readonly places: StoreApi<Places>;
-  /** The number of slots that the pods must move into, if closing their gaps would make them larger. */
-  readonly packed: number | undefined;
   /** Whether no pod is under another. Only then do queues pile up under them, so that all look alike. */
   readonly isOneRow: boolean;
 }
@@ -28,21 +24,15 @@ interface SharedGrid {
 /** A longer name is shortened instead of widening every pod. In pixels. */
 const WIDEST_TEXT = 106;
 
-/** Pods take the room that was kept for more of them after their number has been steady this long. */
-const SETTLED_MS = 3_000;
-
 export const SharedGridContext = createContext<SharedGrid | undefined>(undefined);
 
 /** Whether pods are too small for the names of their workloads. */
 export const isNameless = (shared: SharedGrid | undefined): boolean =>
   shared?.grid.size === 'dot' || shared?.grid.size === 'suffix';
 
-const isOpenRollout = (action: ActionRecord | undefined): boolean =>
-  action?.kind.startsWith('roll') === true && !action.result;
-
 /** The value for `SharedGridContext`. Undefined if no node has a card. */
 export function useSharedGrid({ nodes }: Layout): SharedGrid | undefined {
-  const { world, deck, playback } = useAppStore();
+  const { world, deck } = useAppStore();
   const [places] = useState(() => createStore<Places>()(() => ({})));
   const countOn = (node: string): number => listedPods(world.podsByNode.keys(node), world).length;
   const most = useStore(places, (all) => Math.max(1, ...[...nodes.keys()].map((node) => all[node] ?? countOn(node))));
@@ -62,26 +52,10 @@ export function useSharedGrid({ nodes }: Layout): SharedGrid | undefined {
   const field = isRoomy ? wide : { ...wide, textWidth };
   const reserved = isRoomy ? 2 : reservedIn(field, podHeight);
   const [before, setGrid] = useState(() => gridFor(Math.max(most, reserved), field));
-  // Pods come and go throughout a rollout, so they don't grow, which would move them, until it's over.
-  const isRolling = useStageValue((store) => isOpenRollout(currentAction(store)));
-  const next = nextGrid(before, most, field, reserved);
-  const grid = isRolling && next.level < before.level && isSameField(before.field, field) ? before : next;
+  const grid = nextGrid(before, most, field, Math.max(most, reserved));
   if (grid !== before) setGrid(grid);
-  const isLargerFor = (count: number): boolean =>
-    !isRolling && gridFor(Math.max(count, reserved), field).level < grid.level;
-  const canGrow = isLargerFor(most);
-  useEffect(() => {
-    if (!canGrow) return undefined;
-    const timer = setTimeout(() => setGrid((now) => gridFor(Math.max(most, reserved), now.field)), SETTLED_MS);
-    return () => clearTimeout(timer);
-  }, [canGrow, most, reserved]);
-  const fullest = useStore(playback, () => (most > reserved ? Math.max(...[...nodes.keys()].map(countOn)) : most));
-  const packed = fullest < most && isLargerFor(fullest) ? Math.max(fullest, reserved) : undefined;
   const isOneRow = most <= grid.columns;
-  return useMemo(
-    () => (hasCards ? { grid, places, packed, isOneRow } : undefined),
-    [hasCards, grid, places, packed, isOneRow],
-  );
+  return useMemo(() => (hasCards ? { grid, places, isOneRow } : undefined), [hasCards, grid, places, isOneRow]);
 }
 
 const noPlaces = createStore<Places>()(() => ({}));

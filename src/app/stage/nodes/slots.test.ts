@@ -2,16 +2,12 @@ import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import {
   assignSlots,
-  closeGaps,
   reservedIn,
   glidesFreely,
   gridFor,
   nextGrid,
-  occupy,
   placeAt,
-  settle,
   slotAt,
-  vacant,
   visibleSlots,
   type Slots,
 } from './slots.ts';
@@ -61,26 +57,6 @@ test('a place is found again by its corner', () => {
   for (let slot = 0; slot < 30; slot++) expect(slotAt(grid, placeAt(grid, slot))).toBe(slot);
 });
 
-test('a removed pod keeps its slot until it has faded out', () => {
-  const full = occupy(vacant, ['a', 'b']);
-  const leaving = occupy(full, ['b', 'c']);
-  expect([...leaving.slots]).toEqual([
-    ['a', 0],
-    ['b', 1],
-    ['c', 2],
-  ]);
-  expect([...leaving.leaving.keys()]).toEqual(['a']);
-  const settled = settle(leaving, leaving.round);
-  expect(settled.slots.has('a')).toBe(false);
-  expect(occupy(settled, ['b', 'c', 'd']).slots.get('d')).toBe(0);
-});
-
-test('a pod that a rewind brings back stops fading out', () => {
-  const back = occupy(occupy(occupy(vacant, ['a']), []), ['a']);
-  expect(back.leaving.size).toBe(0);
-  expect(settle(back, back.round).slots.get('a')).toBe(0);
-});
-
 test('a field that is too narrow for a name shows its end, or a dot', () => {
   expect([42, 57, 100].map((width) => gridFor(1, { width, height: 32 }).size)).toEqual(['dot', 'suffix', 'tile']);
 });
@@ -113,8 +89,6 @@ test('pods keep their size within the reserved slots, and get it back after a cr
     (places) => (grid = nextGrid(grid, places, field, reservedIn(field))).level === usual.level,
   );
   expect(isUsual).toEqual([true, true, true, false, true]);
-  const thinned = settle(occupy(occupy(vacant, [...'abcdefg']), ['c', 'g']), 2);
-  expect(Object.fromEntries(closeGaps(thinned, 4).slots)).toEqual({ c: 2, g: 0 });
 });
 
 test('the pods that are visible while their size changes never overlap', async () => {

@@ -17,38 +17,6 @@ export function assignSlots(before: Slots, keys: readonly string[]): Slots {
   return after;
 }
 
-/** The pods on a node. `leaving` has those that are fading out, with the round in which each was removed. */
-export interface Occupancy {
-  readonly keys: readonly string[];
-  readonly slots: Slots;
-  readonly leaving: ReadonlyMap<string, number>;
-  readonly round: number;
-}
-
-export const vacant: Occupancy = { keys: [], slots: new Map(), leaving: new Map(), round: 0 };
-
-/** Starts a round with a new list of pods. Removed pods start leaving, and keep their slots until `settle`. */
-export function occupy(before: Occupancy, keys: readonly string[]): Occupancy {
-  const present = new Set(keys);
-  const round = before.round + 1;
-  const leaving = new Map([...before.leaving].filter(([key]) => !present.has(key)));
-  for (const key of before.keys) if (!present.has(key)) leaving.set(key, round);
-  return { keys, slots: assignSlots(before.slots, [...keys, ...leaving.keys()]), leaving, round };
-}
-
-/** Frees the slots of the pods that were removed in `round` or earlier. */
-export function settle(before: Occupancy, round: number): Occupancy {
-  const leaving = new Map([...before.leaving].filter(([, left]) => left > round));
-  if (leaving.size === before.leaving.size) return before;
-  return { ...before, leaving, slots: assignSlots(before.slots, [...before.keys, ...leaving.keys()]) };
-}
-
-/** Moves the pods beyond the first `places` slots into the gaps among those. Returns `before` if there are none. */
-export function closeGaps(before: Occupancy, places: number): Occupancy {
-  const kept = new Map([...before.slots].filter(([, slot]) => slot < Math.max(places, before.slots.size)));
-  return kept.size === before.slots.size ? before : { ...before, slots: assignSlots(kept, [...before.slots.keys()]) };
-}
-
 /** How much of a pod is drawn: everything, its name and status, its name, the end of its name, or only a dot. */
 export type PodSize = 'large' | 'card' | 'tile' | 'suffix' | 'dot';
 

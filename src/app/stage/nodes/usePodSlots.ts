@@ -1,59 +1,51 @@
-import { useContext, useEffect, useState } from 'react';
+import { useEffect, useMemo, useState } from 'react';
 import { useStore } from 'zustand';
-import { isPast, useAppStore } from '../../state/index.ts';
-import { SharedGridContext } from './shared-grid.ts';
-import { closeGaps, occupy, settle, vacant, type Occupancy } from './slots.ts';
+import type { SlotsReading } from '../../../protocol/index.ts';
+import { isPast, listedPods, useAppStore, useConcealed } from '../../state/index.ts';
+import { assignSlots, type Slots } from './slots.ts';
 
 /** How long a deleted pod is still drawn, so that it can fade out. */
 const FADE_OUT_MS = 320;
-/** Gaps close after no pod has come or gone for this long. */
-const QUIET_MS = 2_000;
 
-function withOnly(occupancy: Occupancy, keys: readonly string[]): Occupancy {
-  const staying = occupy(
-    occupancy,
-    occupancy.keys.filter((key) => keys.includes(key)),
-  );
-  return settle(staying, staying.round);
+interface PodSlots {
+  readonly slots: Slots;
+  /** The pods that are fading out. */
+  readonly leaving: readonly string[];
+  /** The number of slots to make room for. */
+  readonly places: number;
 }
 
-/** The slots of a node's pods, including those that are fading out. `waits` is true for the pending pods. */
-export function usePodSlots(keys: readonly string[], waits: boolean): Occupancy {
-  const { playback, world, highlight, lesson, deck, stepView } = useAppStore();
-  const [occupancy, setOccupancy] = useState(() => occupy(vacant, keys));
-  if (occupancy.keys !== keys) {
-    // A jump to a step's moment can exchange many pods, and those that come take the places of those that go.
-    const next = occupy(stepView.moment ? withOnly(occupancy, keys) : occupancy, keys);
-    // Skip the fade-out when showing the past, and for pending pods that were only assigned to a node.
-    const wereOnlyScheduled = [...next.leaving.keys()].every((key) => world.object(key) && waits);
-    setOccupancy(isPast(playback.getState()) || wereOnlyScheduled ? settle(next, next.round) : next);
+/** The slots of a node's pods, as recorded for the moment that is shown. Hidden pods leave no gaps. */
+export function usePodSlots(node: string, keys: readonly string[]): PodSlots {
+  const { world } = useAppStore();
+  const reading = useStore(world.cell('readings', `nodes/${node}/@slots`)) as SlotsReading | undefined;
+  const [isConcealed, removed] = [useConcealed(), useRemoved(keys)];
+  return useMemo(() => {
+    const { pods = [], room = 0 } = reading ?? {};
+    const view = { isConcealed, filter: world.filter };
+    const recorded = new Map(listedPods(pods, view).map((key, slot) => [key, slot]));
+    const leaving = removed.filter((key) => recorded.has(key));
+    const slots = assignSlots(recorded, [...keys, ...leaving]);
+    const places = Math.max(1, listedPods(pods.slice(0, room), view).length, Math.max(...slots.values()) + 1);
+    return { slots, leaving, places };
+  }, [reading, keys, removed, isConcealed, world]);
+}
+
+/** The pods that were deleted just now. Nothing fades out in the past. */
+function useRemoved(keys: readonly string[]): readonly string[] {
+  const { world, playback } = useAppStore();
+  const [last, setLast] = useState({ keys, removed: [] as readonly string[] });
+  if (last.keys !== keys) {
+    const present = new Set(keys);
+    const removed = [...last.removed, ...last.keys].filter((key) => !present.has(key) && !world.object(key));
+    setLast({ keys, removed: isPast(playback.getState()) ? [] : removed });
   }
-  const { round } = occupancy;
-  const isFading = occupancy.leaving.size > 0;
+  const { removed } = last;
   useEffect(() => {
-    // The timer isn't canceled by the next round, because this round's pods still have to be removed on time.
-    if (isFading) setTimeout(() => setOccupancy((before) => settle(before, round)), FADE_OUT_MS);
-  }, [round, isFading]);
-  // A pod in a late slot would keep all pods small after the others have gone.
-  const { packed } = useContext(SharedGridContext) ?? {};
-  useEffect(() => {
-    if (packed === undefined || isFading) return undefined;
-    const timer = setTimeout(() => setOccupancy((before) => closeGaps(before, packed)), QUIET_MS);
-    return () => clearTimeout(timer);
-  }, [round, isFading, packed]);
-  // The gaps that deleted pods leave depend on how a slide was reached, so they close once its change has played.
-  const isOnSlide = useStore(highlight, (state) => state.previousSlideUs !== undefined);
-  const isChanging = useStore(deck.state, ({ change }) => change !== undefined);
-  const closesGaps = useStore(playback, (state) => isOnSlide && !isFading && state.clock.paused && !isChanging);
-  useEffect(() => {
-    if (!closesGaps) return;
-    // Oldest first, so that a new pod doesn't push the others aside. The trace of a deleted one comes last.
-    const createdOf = (key: string): string => world.object(key)?.object.metadata.creationTimestamp ?? '9999';
-    const byAge = keys.toSorted((a, b) => createdOf(a).localeCompare(createdOf(b)));
-    setOccupancy((before) => ({ ...occupy(vacant, byAge), keys, round: before.round }));
-  }, [closesGaps, keys, world]);
-  // A lesson's step or a slide's change starts without the gaps that earlier steps' pods have left.
-  const step = useStore(lesson, (state) => state.step);
-  useEffect(() => setOccupancy((before) => closeGaps(before, 0)), [step, isChanging]);
-  return occupancy;
+    // The timer isn't canceled by the next change, because these pods still have to be removed on time.
+    const forget = (): void =>
+      setLast((now) => ({ ...now, removed: now.removed.filter((key) => !removed.includes(key)) }));
+    if (removed.length > 0) setTimeout(forget, FADE_OUT_MS);
+  }, [removed]);
+  return removed;
 }

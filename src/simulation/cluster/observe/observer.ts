@@ -40,6 +40,7 @@ import { MessageBuffer } from './message-buffer.ts';
 import { isBuiltIn, recordOf } from './object-record.ts';
 import type { ObservedCluster } from './observed-cluster.ts';
 import { PendingWork } from './pending-work.ts';
+import { PodSlots } from './pod-slots.ts';
 import { Readings } from './readings.ts';
 import { Relevance } from './relevance.ts';
 import { TripTracker } from './trips/tracker.ts';
@@ -98,6 +99,7 @@ export class Observer {
     (key) => this.cluster.object(key),
     (key, reading) => this.change(this.cluster.nowUs, 'readings', key, reading, 0),
   );
+  private readonly slots = new PodSlots((key, slots) => this.change(this.cluster.nowUs, 'readings', key, slots, 0));
   private marks: MarkRecord[] = [];
   private bookmarks: Bookmark[] = [];
   private output: OutputRecord[] = [];
@@ -182,10 +184,7 @@ export class Observer {
     this.noteInterest();
   }
 
-  /**
-   * Sets which objects of a large cluster are sent in full. It has no effect on smaller clusters, which send all of
-   * them.
-   */
+  /** Sets which objects of a large cluster are sent in full. Smaller clusters send all of them. */
   look(keys: DetailKeys): void {
     this.writing = 0;
     for (const actor of this.largeCluster?.look(keys) ?? []) {
@@ -272,6 +271,7 @@ export class Observer {
       this.trips.onCommit(write);
     }
     if (this.largeCluster) return this.largeCluster.onWrite(found.key, found.resource, object);
+    if (found.resource === 'pods') this.slots.onCommit(found.key, object);
     const after = object && this.recordOf(found.key, object);
     const change = { atUs: nowUs, table: 'objects', key: found.key, after, span } as const;
     this.changes.add(withAuthor(this.cluster.engine, change), event.kv.version === 1);
