@@ -1,9 +1,9 @@
 import { expect, onTestFinished, test } from 'vitest';
-import { stageCalls } from '../../src/app/stage/traffic/useCalls.ts';
+import { stageCalls } from '../../src/app/stage/traffic/service-calls.ts';
 import { usersSummary } from '../../src/app/stage/traffic/users-summary.ts';
 import { openShop, statusOf } from '../harness/status.ts';
 
-const CART = 'services/default/cart';
+const [SHOP, CART] = ['services/default/shop', 'services/default/cart'];
 
 async function open() {
   const cluster = await openShop();
@@ -12,18 +12,18 @@ async function open() {
   return { ...cluster, calls: (selected?: string) => stageCalls(cluster.store, playback.getState().nowUs, selected) };
 }
 
-test("the shop's calls are drawn only while one of their ends is selected", async () => {
+test("a lesson can leave out the shop's cart, unless one end of the call is selected", async () => {
   const { calls } = await open();
-  expect(calls('nodes/node-1')).toMatchObject({ drawn: [], quiet: [CART] });
+  expect(calls('nodes/node-1')).toMatchObject({ calls: [{ from: SHOP, to: CART, fails: false }], quiet: [CART] });
   for (const key of ['deployments/default/shop', 'deployments/default/cart', CART])
-    expect(calls(key)).toMatchObject({ drawn: [{ service: CART, fails: false }], quiet: [] });
+    expect(calls(key).quiet).toEqual([]);
 });
 
-test('a failing call is drawn and explained until it works again', async () => {
+test('a failing call is red and explained until it works again', async () => {
   const { calls, kubectl, wait, store } = await open();
   await kubectl('scale deploy cart --replicas=0');
   await wait(20);
-  expect(calls().drawn).toMatchObject([{ from: 'deployments/default/shop', service: CART, fails: true }]);
+  expect(calls().calls).toEqual([{ from: SHOP, to: CART, fails: true }]);
   expect((await statusOf(store)).headline).toMatchObject({
     title: 'Every request fails, because cart has no pods.',
     text: expect.stringMatching(/^shop calls cart\. .*scaled to 0/),
@@ -31,10 +31,10 @@ test('a failing call is drawn and explained until it works again', async () => {
   expect((await statusOf(store, 'ko')).headline.title).toBe('cart에 파드가 없어 요청이 모두 실패합니다.');
   await kubectl('scale deploy cart --replicas=1');
   await wait(15);
-  expect(calls().drawn).toEqual([]);
+  expect(calls().calls).toEqual([{ from: SHOP, to: CART, fails: false }]);
 });
 
-test("a failed call isn't drawn once the users' outage is over", async () => {
+test("a failed call isn't red once the users' outage is over", async () => {
   const { calls, run, wait, store } = await open();
   await run({ type: 'traffic', service: 'shop', requestsPerSecond: 60 });
   await run({ type: 'fault', fault: 'power-off', target: 'node-3' });
@@ -43,7 +43,7 @@ test("a failed call isn't drawn once the users' outage is over", async () => {
   for (let second = 0; second < 30; second++) {
     await wait(1);
     const { tone } = usersSummary(store.tallies.between(0, Infinity), store.playback.getState().nowUs, 60);
-    seen.add(`${tone} ${calls().drawn.length}`);
+    seen.add(`${tone} ${calls().calls.filter(({ fails }) => fails).length}`);
   }
   expect([...seen]).toEqual(expect.arrayContaining(['bad 1', 'ok 0']));
   expect(seen).not.toContain('ok 1');

@@ -35,6 +35,8 @@ import { useHighlighted } from './useHighlighted.ts';
 import { useFit } from './useFit.ts';
 import { FoldContext, useFold } from './useFold.ts';
 import { NamesContext, useNames } from './useNames.ts';
+import { useCalls } from './traffic/useCalls.ts';
+import { useDisks } from './disks/useDisks.ts';
 import { useLayout } from './useLayout.ts';
 import { useStageSize } from '../kit/look/useStageSize.ts';
 import { useUnmeasuredNodes } from './useUnmeasuredNodes.ts';
@@ -140,7 +142,8 @@ function SizedStage({ bar, ...props }: SizedProps & Pick<ClusterViewProps, 'bar'
   const names = useNames();
   const subject = useObjectLayer();
   const [fold, setFold] = useFold(names.count, props.viewport.size.height, subject?.name);
-  const routes = useLayout(props.viewport, fold, names.prefix, subject?.name);
+  const app = { calls: useCalls(), disks: useDisks() };
+  const routes = useLayout(props.viewport, fold, names.prefix, app, subject?.name);
   if (!routes) return null;
   const note = (
     <span className="shared-prefix">
@@ -153,7 +156,7 @@ function SizedStage({ bar, ...props }: SizedProps & Pick<ClusterViewProps, 'bar'
       <NamesContext value={names}>
         <FoldContext value={setFold}>
           <ObjectLayerContext value={routes.layout.subject && subject}>
-            <StageContexts layout={routes.layout}>
+            <StageContexts layout={routes.layout} app={app}>
               <Graph routes={routes} {...props} />
             </StageContexts>
           </ObjectLayerContext>

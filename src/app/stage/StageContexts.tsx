@@ -11,22 +11,32 @@ import { createPodPorts, TrafficContext, useBackends } from './traffic/backends.
 import { useEntries } from '../kit/traffic/entries.ts';
 import { PodNotesContext, usePodNotes } from './travel/pod-notes.ts';
 import { ColorsContext, useAssignedColors } from '../kit/look/workload-colors.ts';
+import type { DrawnApp } from './traffic/useTraffic.ts';
 import { useAsStore } from './useAsStore.ts';
 import { SharedGridContext, useSharedGrid } from './nodes/shared-grid.ts';
 
+interface StageContextsProps {
+  readonly layout: Layout;
+  readonly app: DrawnApp;
+  readonly children: ReactNode;
+}
+
 /** Computes once what several cards need, such as the workloads' colors, the pods' size and who is marked. */
-export function StageContexts({ layout, children }: { readonly layout: Layout; readonly children: ReactNode }) {
+export function StageContexts({ layout, app: { calls, disks }, children }: StageContextsProps) {
   const colors = useAssignedColors(useAppStore().world);
   const marked = useStageValue((store) => actingIn(store) ?? deciderIn(store));
   const [markedStore, numbers] = [useAsStore(marked), useAsStore(useNumbers(layout, marked))];
   const verdicts = useVerdicts(marked);
-  const backends = useBackends(layout);
+  const backends = useBackends(layout, calls, disks);
   const entries = useEntries();
   const attachments = useAttachments();
   const notes = usePodNotes();
   const [ports] = useState(createPodPorts);
   const shared = useSharedGrid(layout);
-  const traffic = useMemo(() => ({ backends, entries, ports }), [backends, entries, ports]);
+  const traffic = useMemo(
+    () => ({ backends, entries, ports, calls: calls.calls, disks }),
+    [backends, entries, ports, calls, disks],
+  );
   return (
     <ColorsContext value={colors}>
       <VerdictsContext value={verdicts}>

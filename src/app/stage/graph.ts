@@ -18,6 +18,8 @@ import type { CardShape } from './layout/node-card.ts';
 import { NodeCard } from './nodes/NodeCard.tsx';
 import { PendingNode } from './nodes/PendingNode.tsx';
 import { EntryNode } from './traffic/EntryNode.tsx';
+import { DiskNode } from './disks/DiskNode.tsx';
+import { MoreServices } from './traffic/MoreServices.tsx';
 import { ServiceNode } from './traffic/ServiceNode.tsx';
 import { RequestsNode } from './traffic/RequestsNode.tsx';
 import { UsersNode } from './traffic/UsersNode.tsx';
@@ -37,6 +39,8 @@ export const nodeTypes: NodeTypes = {
   'fleet-zone': LazyGridZone,
   pending: PendingNode,
   service: ServiceNode,
+  'more-services': MoreServices,
+  disk: DiskNode,
   more: MoreNode,
   entry: EntryNode,
   users: UsersNode,
@@ -96,7 +100,7 @@ function machine(id: string, type: string, rect: Rect & CardShape, name: string,
 
 /** The graph nodes of a layout, in reading order. `keys` describes a machine's keyboard shortcuts to screen readers. */
 export function graphOf(layout: Layout, keys: string): Node[] {
-  const { frame, cards, servers, zones, nodes, services, moreServices, entries, users, outside } = layout;
+  const { frame, cards, servers, zones, nodes, services, moreServices: more, entries, users, outside } = layout;
   const machines = [...cards].filter(([id]) => parseCardId(id).process === 'control-plane');
   const client = cards.get('kubectl');
   return [
@@ -122,10 +126,14 @@ export function graphOf(layout: Layout, keys: string): Node[] {
         rect,
         `Service ${nameIn(key)}`,
         { kind: 'object', key },
-        { label: layout.serviceLabels.get(key), isAlone: services.size === 1 },
+        { label: layout.serviceLabels.get(key) },
       ),
     ),
-    ...listOf(moreServices, 'service.more'),
+    ...(more
+      ? [decoration('more', 'more-services', more.rect, { count: more.keys.length, failing: more.failing })]
+      : []),
+    ...[...layout.disks].map(([key, rect]) => decoration(key, 'disk', rect, {})),
+    ...listOf(layout.moreDisks, 'disk.more'),
     ...[...entries].map(([key, rect]) =>
       group(`entry ${key}`, 'entry', rect, entryLabel(key), { kind: 'object', key }, { subject: key }),
     ),

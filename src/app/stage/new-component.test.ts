@@ -7,7 +7,7 @@ import { Routes } from './layout/route.ts';
 const added: readonly ComponentDescriptor[] = [
   { id: 'ticket-manager', place: 'above', textKey: 'registry' },
   { id: 'shop', place: 'outside', textKey: 'registry' },
-  { id: 'tickets', place: 'outside', wired: true, textKey: 'registry' },
+  { id: 'tickets', place: 'outside', textKey: 'registry' },
 ];
 const registry = [...components, ...added];
 
@@ -35,5 +35,4 @@ test.each([
     expect(routes.between(`${machine}/ticket-manager`, `${machine}/kube-apiserver`)).toBeDefined();
   expect(graphOf(layout, '').map(({ ariaLabel }) => ariaLabel)).toEqual(expect.arrayContaining(['shop', 'tickets']));
   expect(routes.between('control-plane/ticket-manager', 'outside/shop')).toBeDefined();
-  expect(routes.between('outside/tickets', 'control-plane/kube-apiserver')).toBeDefined();
 });

@@ -5,6 +5,7 @@ import { isStill, useAppStore, type World } from '../state/index.ts';
 import { bottomOf, clamp, type Rect } from '../kit/look/geometry.ts';
 import type { Layout } from './layout/layout.ts';
 import { TOP_MARGIN, type Viewport } from '../kit/look/viewport.ts';
+import { STORAGE } from './disks/useDisks.ts';
 import { InvolvedContext } from './involved.ts';
 import { nodeOf } from './useSubjectNodes.ts';
 
@@ -117,6 +118,8 @@ function rectOf(layout: Layout, world: World, key: string): Rect | undefined {
   if (key === 'users/traffic') return users;
   if (key === 'outside/cloud') return layout.cloud?.api;
   if (key === 'users/kubectl') return layout.title;
-  const card = services.get(key) ?? entries.get(key) ?? outside.get(key.replace('outside/', ''));
+  if (key === STORAGE) return [...layout.disks.values()][0];
+  const card =
+    services.get(key) ?? layout.disks.get(key) ?? entries.get(key) ?? outside.get(key.replace('outside/', ''));
   return card ?? nodes.get(nodeOf(world, key)) ?? frame;
 }

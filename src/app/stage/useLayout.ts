@@ -1,39 +1,32 @@
 import { useContext, useMemo } from 'react';
 import { useStore } from 'zustand';
-import { useShallow } from 'zustand/react/shallow';
 import { MAX_DETAILED_NODES } from '../../protocol/index.ts';
 import { componentsAt } from '../kit/components/index.ts';
-import { listedPods, type PlaybackState, refersTo, useAppStore, useConcealed } from '../state/index.ts';
-import { useThrottled } from '../ui/index.ts';
-import { useHasCloud } from './cloud/useCloud.ts';
+import { listedPods, refersTo, useAppStore, useConcealed } from '../state/index.ts';
 import { leadsIn } from '../../read-cluster/outage.ts';
 import { isExternalEtcd, type ControlPlaneInput } from './layout/control-plane.ts';
 import { layoutStage, type Fold, type LayoutInput } from './layout/layout.ts';
 import { LayersContext } from './layers/layers.ts';
 import type { Viewport } from '../kit/look/viewport.ts';
 import { Routes } from './layout/route.ts';
-import type { TrafficInput } from './layout/traffic.ts';
-import { useCalls } from './traffic/useCalls.ts';
-import { troubledServices } from '../../read-cluster/endpoints.ts';
-import { rulesFor, useEntries } from '../kit/traffic/entries.ts';
+import { useTraffic, type DrawnApp } from './traffic/useTraffic.ts';
 import { useOpenedCard } from './useOpenedCard.ts';
 import { useSubjectNodes } from './useSubjectNodes.ts';
 import { usePlayedCards } from './played-cards.ts';
-import { streamsIn } from '../state/queries/traffic.ts';
-import { useDaemonSize, useHidden } from './useHidden.ts';
+import { useDaemonSize } from './useHidden.ts';
 
 /** The stage's layout with the routes of its messages. Undefined until the cluster has a control plane machine. */
 export function useLayout(
   { size, isProjected }: Viewport,
   fold: Fold,
   prefix: string,
+  app: DrawnApp,
   subject?: LayoutInput['subject'],
 ): Routes | undefined {
   const { world, highlight, playback } = useAppStore();
   const names = useStore(world.machinesByRole.cell('worker'));
   const controlPlane = useControlPlane();
-  const traffic = useTraffic(controlPlane.detailed);
-  const urgent = useUrgent(traffic.services);
+  const traffic = useTraffic(app, controlPlane.detailed);
   const namesZones = useStore(highlight, ({ shown }) => shown.some((name) => /^zone\b/.test(name)));
   const [first = '', second] = controlPlane.controlPlanes;
   const hasOwnDns = useStore(playback, ({ topology }) => topology?.dns === 'control-plane');
@@ -60,7 +53,6 @@ export function useLayout(
       fold,
       prefix,
       subject,
-      urgent,
       namesZones,
       failed,
       podLines,
@@ -79,7 +71,6 @@ export function useLayout(
     fold,
     prefix,
     subject,
-    urgent,
     namesZones,
     failed,
     podLines,
@@ -93,29 +84,6 @@ export function useLayout(
     () => (input && usual?.layout.moreNodes ? new Routes(layoutStage({ ...input, subjects })) : usual),
     [input, usual, subjects],
   );
-}
-
-/** Every stage has room for this many Services. */
-const ALWAYS_SHOWN = 2;
-
-/** The Services that must have a card: the ones that are selected, named by the guide or in trouble. */
-function useUrgent(services: readonly string[]): readonly string[] {
-  const { world, playback, highlight, selection } = useAppStore();
-  const selected = useStore(selection, (state) => services.find((key) => key === state.selected?.key));
-  const shown = useStore(highlight, (state) => state.shown);
-  const read = useMemo(() => {
-    const named = services.filter(
-      (key) => key === selected || shown.some((name) => name.includes('/') && refersTo(name, key)),
-    );
-    let [revision, found] = [-1, ''];
-    return (state: PlaybackState): string => {
-      if (services.length > ALWAYS_SHOWN && state.revision !== revision)
-        [revision, found] = [state.revision, [...named, ...troubledServices(world, services)].join()];
-      return found;
-    };
-  }, [world, services, shown, selected]);
-  const joined = useThrottled(playback, read, 500);
-  return useMemo(() => joined.split(',').filter((key) => services.includes(key)), [joined, services]);
 }
 
 function useControlPlane(): ControlPlaneInput & Pick<LayoutInput, 'played'> {
@@ -157,79 +125,4 @@ function useControlPlane(): ControlPlaneInput & Pick<LayoutInput, 'played'> {
     }),
     [played, controlPlanes, first, etcd, processes, detailed, named, leader, opened],
   );
-}
-
-/** The Services that the cluster creates for itself. */
-const SYSTEM_SERVICE = /^services\/(kube-system\/|default\/kubernetes$)/;
-
-/** Storage appears with the first claim, and the registry with its layer, unless details are on or the guide names them. */
-function useTraffic(detailed: boolean): TrafficInput {
-  const { world, session, highlight } = useAppStore();
-  const { quiet, called } = useCalls();
-  const shownQuiet = useStore(highlight, ({ shown }) =>
-    quiet.some((key) => shown.some((name) => name.includes('/') && refersTo(name, key))),
-  );
-  const isHidden = useHidden();
-  const services = useStore(
-    world.byResource.cell('services'),
-    useShallow((keys) => keys.filter((key) => !SYSTEM_SERVICE.test(key) && world.filter.shows(key) && !isHidden(key))),
-  );
-  const actors = useStore(world.actorsByMachine.cell('outside'));
-  const entries = useEntries();
-  const hasRegistry = useContext(LayersContext).registry === true;
-  const hasCloud = useHasCloud();
-  const named = useStore(
-    highlight,
-    useShallow(({ shown }) => shown.filter((name) => actors.includes(`outside/${name}`))),
-  );
-  const hasClaims = useStore(world.byResource.cell('persistentvolumeclaims'), (keys) => keys.length > 0);
-  const used = useStore(
-    world.cell('actors', 'users/traffic'),
-    useShallow(() => streamsIn(world).map(({ service }) => `services/${service}`)),
-  );
-  const direct = useStore(world.cell('actors', 'users/traffic'), () => {
-    const stream = streamsIn(world).find((one) => one.requestsPerSecond > 0 && rulesFor(entries, one).length === 0);
-    return stream && `services/${stream.service}`;
-  });
-  return useMemo(() => {
-    const users = used.length > 0;
-    const entrances = [...used, ...entries.flatMap(({ rules }) => rules.map(({ service }) => service))];
-    const isRelevant = (id: string): boolean => (id === 'storage' ? hasClaims : id !== 'registry' || hasRegistry);
-    // With calls, Services come and go, and must not push aside those that users reach. Which ones are called isn't
-    // known while their callers are down, so the order can't depend on that.
-    const hasCalls = called.length > 0 || session.file.commands.some(({ command }) => command.type === 'behavior');
-    const rankOf = (key: string): number => (hasCalls ? [...entrances, key].indexOf(key) : 0);
-    return {
-      services: services
-        .filter((key) => detailed || shownQuiet || !quiet.includes(key) || entrances.includes(key))
-        .sort((a, b) => rankOf(a) - rankOf(b)),
-      entries: entries.map(({ key, rules }) => ({ key, service: rules[0]?.service ?? '' })),
-      users,
-      used,
-      internal: hasCalls ? services.filter((key) => !entrances.includes(key)) : [],
-      direct,
-      hasCloud,
-      expectsUsers:
-        world.filter.namespace === '' && session.file.commands.some(({ command }) => command.type === 'traffic'),
-      outside: componentsAt('outside', 'outside', actors).filter(
-        ({ id }) => id !== 'cloud' && (detailed || named.includes(id) || isRelevant(id)),
-      ),
-    };
-  }, [
-    world,
-    session,
-    services,
-    quiet,
-    called,
-    shownQuiet,
-    entries,
-    used,
-    direct,
-    actors,
-    hasClaims,
-    hasRegistry,
-    hasCloud,
-    detailed,
-    named,
-  ]);
 }

@@ -1,52 +1,32 @@
-import type { ObjectRecord } from '../../../protocol/index.ts';
 import { parseTime } from '../../../protocol/time.ts';
-import { nameIn, objectOf, objectsOf } from '../../../read-cluster/objects.ts';
-import { isRunning, nodeNameOf } from '../../../read-cluster/pods.ts';
-import { keyIn, RECENT_US, type AttachmentKind } from './attachment.ts';
-
-type Volume = { readonly persistentVolumeClaim?: { readonly claimName: string } };
+import { attachmentsOfVolume, claimsOf, nodesWithVolume } from '../../../read-cluster/disks.ts';
+import { nameIn } from '../../../read-cluster/objects.ts';
+import { nodeNameOf } from '../../../read-cluster/pods.ts';
+import { RECENT_US, type AttachmentKind } from './attachment.ts';
 
 /** A PersistentVolumeClaim, its PersistentVolume, and the node that the disk is attached to. */
 export const volume: AttachmentKind = {
-  find: (pod) =>
-    ((pod.spec?.volumes ?? []) as readonly Volume[]).flatMap(({ persistentVolumeClaim: claim }) =>
-      claim ? [keyIn(pod, 'persistentvolumeclaims', claim.claimName)] : [],
-    ),
+  find: claimsOf,
   describe(key, { world, nowUs, t, pods }) {
     const line = { kind: 'PVC', name: nameIn(key) };
     const claim = world.object(key)?.object;
-    const waiting = { icon: 'disk', text: t('attached.waiting'), short: '…', tone: 'wait' } as const;
-    if (!claim) return { ...line, status: t('attached.notFound'), short: '✕', cause: 'bad', markOf: () => waiting };
+    if (!claim) return { ...line, status: t('attached.notFound'), short: '✕', cause: 'bad' };
     const phase = String(claim['status']?.phase ?? 'Pending');
-    if (phase !== 'Bound')
-      return { ...line, status: t('attached.noVolume', { phase }), short: phase, cause: 'wait', markOf: () => waiting };
-    const attachments = objectsOf(world, 'volumeattachments')
-      .map(objectOf)
-      .filter((one) => one['spec']?.source?.persistentVolumeName === claim['spec']?.volumeName);
-    // A local or network volume has no VolumeAttachment. It is where its pods run.
-    const nodes =
-      attachments.length > 0
-        ? attachments.filter((one) => one['status']?.attached).map((one) => String(one['spec']?.nodeName))
-        : pods.filter(isRunning).map(nodeNameOf);
-    const hasDisk = (pod: ObjectRecord): boolean => nodes.includes(nodeNameOf(pod));
-    const isPending = (pod: ObjectRecord): boolean => pod.object['status']?.phase === 'Pending';
+    if (phase !== 'Bound') return { ...line, status: t('attached.noVolume', { phase }), short: phase, cause: 'wait' };
+    const nodes = nodesWithVolume(world, claim['spec'].volumeName, pods);
     const to = pods
-      .filter((pod) => isPending(pod) && !hasDisk(pod))
+      .filter((pod) => pod.object['status']?.phase === 'Pending')
       .map(nodeNameOf)
-      .find(Boolean);
-    const node = [...new Set(nodes)].join(', ');
-    const markOf = (pod: ObjectRecord) =>
-      hasDisk(pod)
-        ? ({ icon: 'disk', text: t('attached.disk'), always: true } as const)
-        : isPending(pod)
-          ? waiting
-          : undefined;
+      .find((name) => name !== '' && !nodes.includes(name));
+    const node = nodes.join(', ');
     if (to !== undefined) {
       const status = t(node ? 'attached.diskHeld' : 'attached.diskAttaching', { node, to });
-      return { ...line, status, short: `→ ${to}`, cause: 'wait', markOf };
+      return { ...line, status, short: `→ ${to}`, cause: 'wait' };
     }
-    const isNew = attachments.some(({ metadata }) => nowUs - parseTime(metadata.creationTimestamp) < RECENT_US);
+    const isNew = attachmentsOfVolume(world, claim['spec'].volumeName).some(
+      ({ object }) => nowUs - parseTime(object.metadata.creationTimestamp) < RECENT_US,
+    );
     const status = t(node ? 'attached.diskOn' : 'attached.diskDetached', { node });
-    return { ...line, status, short: node, cause: isNew ? 'ok' : undefined, markOf };
+    return { ...line, status, short: node, cause: isNew ? 'ok' : undefined };
   },
 };

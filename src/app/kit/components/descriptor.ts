@@ -29,8 +29,6 @@ export interface ComponentDescriptor {
    * daemon on each node. `outside`: outside the cluster, under the nodes. `own`: in a custom position.
    */
   readonly place: 'above' | 'door' | 'node' | 'outside' | 'own';
-  /** Whether an `outside` component is a client of the API server, and so gets a wire. */
-  readonly wired?: boolean;
   /** Its key in the `components` and `componentHelp` text namespaces. */
   readonly textKey: keyof typeof components;
   /** Whether the stage's legend introduces it. Set only for the few components that beginners see first. */

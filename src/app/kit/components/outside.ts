@@ -11,8 +11,7 @@ export const registry: ComponentDescriptor = {
 export const storage: ComponentDescriptor = {
   id: 'storage',
   textKey: 'storage',
-  place: 'outside',
-  wired: true,
+  place: 'own',
   unbreakable: true,
   Inside: lazy(() => import('./inside/StorageInside.tsx').then((module) => module.StorageInside)),
 };

@@ -3,7 +3,7 @@ import { Icon } from '../../ui/index.ts';
 import { classNames } from '../../ui/class-names.ts';
 import './attachments.css';
 
-/** A note on a pod's card, such as the disk that it has. A small card has room for the icon only. */
+/** A note on a pod's card, such as a probe that fails. A small card has room for the icon only. */
 export function PodMarkBadge({ mark, small }: { readonly mark: PodMark; readonly small: boolean }) {
   const { icon, text, short, tone } = mark;
   const shown = small && icon ? short : text;

@@ -78,7 +78,7 @@ test("a mounted ConfigMap is marked as updated when the pod's file has changed",
 });
 
 test('a guide step shows a claim with the node that its disk is attached to', async () => {
-  const { apply, kubectl, wait, field, store } = await open(
+  const { apply, kubectl, wait, store } = await open(
     {},
     { volumes: [{ name: 'data', persistentVolumeClaim: { claimName: 'data' } }] },
   );
@@ -93,7 +93,7 @@ test('a guide step shows a claim with the node that its disk is attached to', as
     `→ PV → disk on ${await kubectl(`get volumeattachments -o jsonpath='{.items[0].spec.nodeName}'`)}`,
   );
   expect(line('PVC data')).toHaveClass('is-highlighted');
-  expect(marks()).toEqual([`${await field('metadata.name')} disk`]);
+  expect(marks()).toEqual([]);
 });
 
 test('a failing readiness probe appears, and a passing one only on selection, with the IP of a selected pod', async () => {

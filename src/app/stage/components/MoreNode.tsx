@@ -11,7 +11,7 @@ export function displayName(key: string): string {
   return !namespace || namespace === 'default' ? name : `${name}.${namespace}`;
 }
 
-export type MoreText = 'service.more' | 'moreNodes' | 'fleet.more';
+export type MoreText = 'disk.more' | 'moreNodes' | 'fleet.more';
 
 const keepFromCard = (event: SyntheticEvent): void => event.stopPropagation();
 

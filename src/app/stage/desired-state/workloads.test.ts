@@ -110,7 +110,7 @@ test("a Service's backends are its endpoints, and requests fail only at the one 
   await kubectl('expose deployment web --port=80');
   void store.act({ type: 'traffic', service: 'web', requestsPerSecond: 12 });
   await wait(5);
-  const backends = () => backendsOf(world, ['services/default/web']);
+  const backends = () => backendsOf(world, 'services/default/web');
   const addresses = await kubectl('get endpoints web -o jsonpath={.subsets[0].addresses[*].ip}');
   expect(
     backends()

@@ -35,7 +35,7 @@ const anyCluster = fc.record({
   detailed: fc.boolean(),
   services: fc.nat(20).map((count) => numbered('services/default/web-', count)),
   entries: fc.nat(8).map((count) => numbered('ingresses/default/', count).map((key) => ({ key, service: '' }))),
-  outside: fc.subarray([{ id: 'registry' }, { id: 'storage', wired: true }, { id: 'cloud' }]),
+  outside: fc.subarray([{ id: 'registry' }, { id: 'mail' }, { id: 'cloud' }]),
 });
 /** An open control plane is the subject. It scrolls if it is large, so only the shop's is tried. */
 const anyChanges = fc.oneof({ arbitrary: anyCluster, weight: 4 }, fc.constant({ fold: 'open' } as const));

@@ -5,7 +5,8 @@ import { exitOf, podLine } from '../nodes/pod-line.ts';
 import { gridFor, hasBranches, placeAt, visibleSlots } from '../nodes/slots.ts';
 import { entryLine, usersLine } from '../traffic/traffic-lines.ts';
 import { MONO_WIDTH, textWidth } from '../../kit/look/text-width.ts';
-import { layoutTraffic, BESIDE_SERVICE_NAME } from './traffic.ts';
+import { BESIDE_SERVICE_NAME } from './service-row.ts';
+import { layoutTraffic } from './traffic.ts';
 import { namesOf } from '../useNames.ts';
 import { bottomOf, type Point, type Rect, rightOf } from '../../kit/look/geometry.ts';
 import { layoutStage, type Layout, type LayoutInput } from './layout.ts';
@@ -24,7 +25,7 @@ const LAPTOP = viewportOf({ width: 928, height: 584 }, undefined).size;
 const DOCKED = viewportOf({ width: 928, height: 411 }, undefined).size;
 const PHONE = viewportOf({ width: 390, height: 344 }, undefined).size;
 const COMPONENTS = ['kube-scheduler', 'kube-controller-manager'];
-const OUTSIDE = [{ id: 'registry' }, { id: 'storage', wired: true }, { id: 'cloud' }];
+const OUTSIDE = [{ id: 'registry' }, { id: 'mail' }, { id: 'cloud' }];
 const API = 'control-plane/kube-apiserver';
 
 const stage = (changes: Partial<LayoutInput> = {}): Layout =>
@@ -59,13 +60,14 @@ const boxesOf = (layout: Layout): Rect[] =>
     ...layout.zones.map(({ label }) => label),
     ...layout.nodes.values(),
     ...layout.services.values(),
+    ...layout.disks.values(),
     ...layout.entries.values(),
     ...layout.outside.values(),
     layout.title,
     layout.balancer,
     layout.etcdGroup?.summary,
     layout.etcdGroup?.desiredState,
-    ...[layout.moreServices, layout.moreEntries, layout.moreNodes].map((more) => more?.rect),
+    ...[layout.moreServices, layout.moreDisks, layout.moreEntries, layout.moreNodes].map((more) => more?.rect),
     layout.users,
   ].filter((rect) => rect !== undefined);
 
@@ -112,6 +114,7 @@ const anyStage = fc
       .map((count) =>
         numbered('', count).map((n) => ({ key: `ingresses/default/${n}`, service: `services/default/web-${n}` })),
       ),
+    disks: fc.constantFrom(0, 0, 1, 3, 20).map((count) => numbered('persistentvolumeclaims/default/data-', count)),
     users: fc.boolean(),
     expectsUsers: fc.boolean(),
     outside: fc.subarray(OUTSIDE),
@@ -121,12 +124,12 @@ const anyStage = fc
 const holds = (check: (of: { input: Partial<LayoutInput>; layout: Layout }) => void): Promise<void> =>
   fc.assert(fc.property(anyStage, check), { seed: 24, numRuns: 300 });
 
-test("an internal Service leaves the users' Service under the first two nodes' wires", () => {
+test("a called Service leaves the users' Service under the first two nodes' wires", () => {
   const [shop, cart] = ['services/default/shop', 'services/default/cart'];
-  const { services, nodes } = stage({ services: [shop, cart], internal: [cart] });
+  const { services, nodes } = stage({ services: [shop, cart], used: [shop], calls: [{ from: shop, to: cart }] });
   const middle = nodes.get('node-2')!;
   expect(rightOf(services.get(shop)!)).toBeGreaterThan(middle.x + middle.width / 2 + 12);
-  expect(services.get(cart)!.width).toBe(340);
+  expect(services.get(cart)!.width).toBe(200);
 });
 
 test("a call within a large cluster's node isn't drawn across its zone", () => {
@@ -180,11 +183,12 @@ describe('any cluster in any size', () => {
       expect(cut).toEqual([]);
     }));
 
-  test('a Service in trouble or in use always has a card', () =>
+  test("the first Service in trouble and the users' have cards, and other trouble is counted", () =>
     holds(({ input }) => {
-      const [urgent, used] = [input.services!.slice(-2), input.services!.slice(-3, -2)];
-      const { services } = stage({ ...input, urgent, used });
-      expect([...services.keys()]).toEqual(expect.arrayContaining([...urgent, ...used]));
+      const [failing, used] = [input.services!.slice(-2), input.services!.slice(-3, -2)];
+      const { services, moreServices } = stage({ ...input, failing, used });
+      expect([...services.keys()]).toEqual(expect.arrayContaining([...failing.slice(0, 1), ...used]));
+      expect(failing.filter((key) => services.has(key)).length + (moreServices?.failing ?? 0)).toBe(failing.length);
     }));
 
   test("a zone's frame holds its own nodes and no others", () =>
@@ -222,7 +226,7 @@ describe('any cluster in any size', () => {
       const slots = [...visibleSlots(new Map(all.map((slot) => [`${slot}`, slot])), grid, () => 0).values()];
       const pods = slots.map((slot) => ({ ...placeAt(grid, slot), width: grid.width, height: grid.height }));
       for (const [at, slot] of slots.entries()) {
-        const { socket, points } = podLine(grid, slot, exitOf(card), at);
+        const { socket, points } = podLine(grid, slot, exitOf(card), at % 2 === 1);
         const touched = (line: Rect) =>
           pods.filter((pod) =>
             overlap(pod, { ...line, x: line.x - 1, y: line.y - 1, width: line.width + 2, height: line.height + 2 }),
@@ -269,7 +273,7 @@ describe('any cluster in any size', () => {
   });
 
   test("a row of Services keeps its order when one more doesn't fit", () => {
-    const services = ['shop', 'cart', 'db', 'mail'].map((name) => `services/default/${name}`);
+    const services = ['shop', 'cart', 'db', 'mail', 'auth'].map((name) => `services/default/${name}`);
     const input = {
       services,
       used: [services[0]!],
@@ -278,7 +282,7 @@ describe('any cluster in any size', () => {
       expectsUsers: true,
       outside: [],
     };
-    expect([...layoutTraffic(input, 400, 0, true, true).services.keys()]).toEqual(services.slice(0, 2));
+    expect([...layoutTraffic(input, 400, 0, true, true).services.keys()]).toEqual(services.slice(0, 4));
   });
 
   test('the names of up to 30 workloads fit on their pods, and stay distinct', async () => {
@@ -404,7 +408,7 @@ describe('reflow', () => {
 });
 
 describe('routes', () => {
-  const layout = stage({ outside: OUTSIDE });
+  const layout = stage({ outside: OUTSIDE, disks: ['persistentvolumeclaims/default/data'] });
   const routes = new Routes(layout);
   const levels = (from: string, to: string) => routes.between(from, to)!.points.map(({ y }) => y);
 
@@ -422,13 +426,10 @@ describe('routes', () => {
     expect(withCard.between('control-plane/linux', 'node-1/linux')).toBeDefined();
   });
 
-  test('pulls, mounts and users use the network under the nodes, and storage has a wire to the API server', () => {
+  test('pulls, mounts and users use the network under the nodes', () => {
     expect(levels('node-1/containerd', 'outside/registry')).toContain(layout.networkY);
-    expect(levels('node-1/kubelet', 'outside/storage')).toContain(layout.networkY);
     expect(levels('users/traffic', 'node-1/linux')).toContain(layout.networkY);
-    expect(routes.between('outside/storage', API)!.points).toEqual(
-      expect.arrayContaining([...layout.wires.get('storage')!]),
-    );
+    expect(levels('node-1/kubelet', 'outside/storage')).toContain(layout.networkY);
   });
 
   test("no request crosses the API server's text", () => {

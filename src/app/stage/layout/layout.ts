@@ -14,7 +14,7 @@ import type { HeldNode } from './held-node.ts';
 import { compareNames } from './names.ts';
 import { NODE_ROW, WITH_DAEMONS_HEIGHT, WITH_FOOTER_HEIGHT } from './node-card.ts';
 import { layoutNodeRows } from './node-rows.ts';
-import { FULL_CARD, NARROW_NETWORK, spacingIn, USUAL_SPACING, type Spacing } from './spacing.ts';
+import { DISK_TRACKS, FULL_CARD, NARROW_NETWORK, spacingIn, USUAL_SPACING, type Spacing } from './spacing.ts';
 import { objectLayerLane, withObjectLayer } from './object-layer.ts';
 import { layoutTraffic, type Traffic, type TrafficInput } from './traffic.ts';
 import { wiresOf, type Wire } from './wires.ts';
@@ -88,7 +88,7 @@ export const pendingHeightIn = (cardHeight: number, isClosed = false): number =>
 /** A level of detail. */
 interface Level extends WorkerLevel {
   readonly folded: boolean;
-  /** Whether the Services get only one row. */
+  /** See `TrafficInput`. */
   readonly hasFewServices?: boolean;
   /** Whether nodes are side by side even on a phone, which takes less height. */
   readonly hasColumns?: boolean;
@@ -172,7 +172,8 @@ function arrange(given: LayoutInput, { folded, hasFewServices = false, spacing, 
   const hasRows = isPhone(input) && !hasColumns && count > 0 && count <= MAX_FITTED_NODES;
   const hasList = hasRows && Boolean(level.hidden?.length);
   const laneHeight = hasList ? 26 : subject ? objectLayerLane(subject, compact) : (spacing ?? USUAL_SPACING).lane;
-  const networkGap = compact ? NARROW_NETWORK : (spacing ?? USUAL_SPACING).network;
+  const tracks = Math.min(input.disks?.length ?? 0, DISK_TRACKS.count) * DISK_TRACKS.pitch;
+  const networkGap = tracks + (compact ? NARROW_NETWORK : (spacing ?? USUAL_SPACING).network);
   const trafficHeight = layoutTraffic(input, width, 0, compact, tight).bottom;
   const below = laneHeight + networkGap + trafficHeight;
   const components = folded ? layoutFolded(input, width) : controlPlaneOf(input, height - below - space.top, spacing);
@@ -204,8 +205,8 @@ function arrange(given: LayoutInput, { folded, hasFewServices = false, spacing, 
       input.played?.['kube-scheduler'] && !folded
         ? playedQueue(controlPlane.cards.get('kube-scheduler')!)
         : pendingOf(controlPlane, lane, input.leadingScheduler),
-    networkY: workersBottom + networkGap / 2,
-    wires: wiresOf(controlPlane, workers, traffic, input),
+    networkY: workersBottom + (networkGap + tracks) / 2,
+    wires: wiresOf(controlPlane, workers),
     ...controlPlane,
     ...workers,
     ...(input.daemons === 'large' && { nodes: shapedNodes(workers, { hasLargeDaemons: true }) }),

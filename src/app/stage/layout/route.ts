@@ -176,7 +176,7 @@ export class Routes {
     ];
     if (at.y < bottomOf(bar)) return via(-4);
     if (wire !== undefined && this.layout.outside.has(wire) && this.layout.services.size > 0) {
-      // Around the Services, as its wire does.
+      // Around the Services.
       const [x, above] = [this.layout.width + 4, at.y - 3];
       return [
         { x: at.x, y: above },
@@ -200,7 +200,8 @@ export class Routes {
     // A control plane machine has a card among the nodes while it runs one of the user's pods.
     if (node && (index < 0 || onMachine)) return { at: portOf(node, component), wire: machine, node };
     if (machine === 'cloud') return balancersAnchor(this.layout);
-    const system = outside.get(machine === 'outside' ? component : machine);
+    const [disk] = component === 'storage' ? this.layout.disks.values() : [];
+    const system = disk ?? outside.get(machine === 'outside' ? component : machine);
     if (system) return { at: { x: rightOf(system) - 20, y: system.y }, wire: component };
     // Requests from the terminal leave from the users' machine too.
     if (component === 'traffic' || (machine === 'users' && component === 'linux'))

@@ -17,6 +17,8 @@ export interface Spacing {
 /** The spacing of a stage that has no height to spare. */
 export const USUAL_SPACING = { wires: 8, bar: 26, lane: 22, network: 10 };
 export const NARROW_NETWORK = 8;
+/** The disks' wires run above the Services' wires, and widen that gap. More disks than `count` share their tracks. */
+export const DISK_TRACKS = { count: 4, pitch: 5 };
 const MOST_SPACING = { wires: 40, bar: 30, lane: 30, network: 22 };
 
 /** The height of a card with its name and three lines. */

@@ -1,23 +1,19 @@
 import { wireFrom, wireX, type ControlPlane } from './control-plane.ts';
-import { bottomOf, centerOf, rightOf, type Point, type Rect } from '../../kit/look/geometry.ts';
+import { bottomOf, rightOf, type Point, type Rect } from '../../kit/look/geometry.ts';
 import type { NodeGrid } from './node-grid.ts';
-import type { Traffic, TrafficInput } from './traffic.ts';
 import type { Workers } from './workers.ts';
 
 /** The points of a connection, from the API server to its client. */
 export type Wire = readonly Point[];
 
-/** All wires, by the ID of the card, node, zone or outside system that they lead to. */
+/** All wires, by the ID of the card, node or zone that they lead to. */
 export function wiresOf(
   { bar, cardWires, frame }: ControlPlane,
   { nodes, gap, grid, zones }: Workers,
-  { outside }: Traffic,
-  input: TrafficInput,
 ): ReadonlyMap<string, Wire> {
   const firstRow = Math.min(...[...nodes.values()].map(({ y }) => y));
   // A wire that runs sideways passes under kubectl.
   const turn = Math.max(bottomOf(bar), bottomOf(frame)) + 3;
-  const wired = input.outside.filter((system) => system.wired === true);
   const labelEnds = new Map(zones.map(({ nodes: [first], label }) => [first, rightOf(label)]));
   return new Map([
     ...cardWires,
@@ -26,7 +22,6 @@ export function wiresOf(
       nodeWire(bar, turn, rect, rect.y === firstRow && !rect.isRow, gap, labelEnds.get(name)),
     ]),
     ...zoneWires(grid, bar, turn),
-    ...wired.map(({ id }): [string, Wire] => [id, outsideWire(bar, outside.get(id)!, rightOf(frame) + 4)]),
   ]);
 }
 
@@ -50,16 +45,4 @@ function zoneWires(grid: NodeGrid | undefined, bar: Rect, turn: number): [string
     const end = stacked ? zones[0]!.y - 22 : y;
     return [`zone ${name}`, wireFrom(bar, at, [bottomOf(bar), turn, end])];
   });
-}
-
-/** From the right end of the bar, down the margin at `x`, and into the card from above. */
-function outsideWire(bar: Rect, card: Rect, x: number): Wire {
-  const [from, end] = [centerOf(bar).y, rightOf(card) - 20];
-  return [
-    { x: rightOf(bar), y: from },
-    { x, y: from },
-    { x, y: card.y - 3 },
-    { x: end, y: card.y - 3 },
-    { x: end, y: card.y },
-  ];
 }

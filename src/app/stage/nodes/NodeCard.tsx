@@ -21,6 +21,9 @@ import { exitOf } from './pod-line.ts';
 import { PodField } from './PodField.tsx';
 import { usePullHint } from './PullHint.tsx';
 import { usePodsHeight } from './shared-grid.ts';
+import { DiskShape } from '../disks/DiskNode.tsx';
+import type { DrawnDisk } from '../disks/useDisks.ts';
+import { TrafficContext } from '../traffic/backends.ts';
 import { usePlayedCards } from '../played-cards.ts';
 
 type WorkerNode = Node<{
@@ -54,19 +57,21 @@ export const NodeCard = memo(function NodeCard({ data }: NodeProps<WorkerNode>) 
   const runtime = machine?.runtime ?? 'containerd';
   const named = useNamedDaemons(name, daemons ? [] : ['kubelet', runtime, 'kube-proxy']);
   const marks = useMarks(view, width);
+  const disks = useContext(TrafficContext).disks.filter(({ home }) => home === name);
+  const hasMarks = marks.length + disks.length > 0;
   const contents = nodeContents(shape, {
     status: failure !== undefined,
     isOff: off,
     hint: hinted,
     meters: useContext(LayersContext).meters === true || view.gpus > 0,
-    marks: named.length > 0 || marks.some(({ isStatus }) => !isStatus) ? 'needed' : marks.length > 0 && 'optional',
+    marks:
+      named.length + disks.length > 0 || marks.some(({ isStatus }) => !isStatus) ? 'needed' : hasMarks && 'optional',
     daemon: named.length === 1,
     podsHeight: usePodsHeight(name),
   });
   const { pods } = contents;
   // A node without power runs no daemons, so its taints can have their place.
-  const marksRect =
-    contents.marks ?? (off && marks.length > 0 && contents.status?.y !== daemons?.y ? daemons : undefined);
+  const marksRect = contents.marks ?? (off && hasMarks && contents.status?.y !== daemons?.y ? daemons : undefined);
   // While a node boots, nothing runs on it yet.
   const podsLost = off || (reported && breakageOf(world, name) === 'restarted') ? 'dead' : lost && 'unreachable';
   const exit = useMemo(
@@ -101,7 +106,7 @@ export const NodeCard = memo(function NodeCard({ data }: NodeProps<WorkerNode>) 
           ))}
         </div>
       )}
-      {named.length === 0 && marksRect && <Marks marks={marks} rect={marksRect} />}
+      {named.length === 0 && marksRect && <Marks marks={marks} disks={disks} rect={marksRect} />}
       <NodeFooter name={name} failure={failure} contents={contents} />
       {!isRow && !off && <Grip hint="pull" />}
     </div>
@@ -142,9 +147,21 @@ function useMarks(view: NodeHealth, width: number): readonly Mark[] {
   return marksOf(useConcealed() && !isPlayed ? { ...view, taints: [] } : view, repeatsStatus);
 }
 
-function Marks({ marks, rect }: { readonly marks: readonly Mark[]; readonly rect: Rect }) {
+interface MarksProps {
+  readonly marks: readonly Mark[];
+  /** The local volumes, which stay inside their node. */
+  readonly disks: readonly DrawnDisk[];
+  readonly rect: Rect;
+}
+
+const LOCAL_DISK = { width: 17, height: 18 };
+
+function Marks({ marks, disks, rect }: MarksProps) {
   return (
     <div className="node-card__marks" style={styleOf(rect)}>
+      {disks.map((disk) => (
+        <DiskShape key={disk.key} disk={disk} size={LOCAL_DISK} look="local" />
+      ))}
       {marks.map(({ text, title }) => (
         <span key={title} className="tag" title={title}>
           {text}

@@ -1,7 +1,7 @@
 // The wires inside a node. A trunk runs down between two columns of pods, with a branch to each endpoint's socket.
 import type { Point } from '../../kit/look/geometry.ts';
 import { nodeRegions, type CardShape } from '../layout/node-card.ts';
-import { hasBranches, placeAt, type Grid } from './slots.ts';
+import { hasBranches, placeAt, type Grid, type Slots } from './slots.ts';
 
 /** The way out of a node's card, relative to the corner of its pod field. */
 export interface LineExit {
@@ -26,12 +26,12 @@ export interface PodLine {
 /** Nothing is between a row's edge and a pod that is this close to it, in pixels. */
 const NEAR_EDGE = 16;
 
-/** The wire to the pod in `slot`. `service` counts the Services that have a wire to this node, from 0. */
-export function podLine(grid: Grid, slot: number, { depth, edge }: LineExit, service: number): PodLine {
+/** A Service's wire to the pod in `slot`. A disk's wire is `aside`, so that both fit in one gap. */
+export function podLine(grid: Grid, slot: number, { depth, edge }: LineExit, aside = false): PodLine {
   const { columns, width, height, gutter, field, size } = grid;
   const { x, y } = placeAt(grid, slot);
-  const offset = [0, 1, -1][service % 3]! * Math.min(4, gutter / 4);
-  const middle = Math.round(depth / 2) + offset;
+  const offset = aside ? Math.min(4, gutter / 4) : 0;
+  const middle = Math.round(depth / 2) + 4 * offset;
   if (!hasBranches(grid))
     return {
       socket: { x: x + (size === 'dot' ? width / 2 : width), y: y + height / 2 },
@@ -41,8 +41,18 @@ export function podLine(grid: Grid, slot: number, { depth, edge }: LineExit, ser
   const isOnRight = edge !== undefined || columns === 1 || (column % 2 === 0 && column < columns - 1);
   const socket = { x: isOnRight ? x + width : x, y: y + Math.round(height / 2) };
   if (edge !== undefined && edge - socket.x < NEAR_EDGE) return { socket, points: [socket, { ...socket, x: edge }] };
-  const trunk = socket.x + offset + (columns === 1 ? 6 : isOnRight ? gutter / 2 : -gutter / 2);
+  const trunk = socket.x + (isOnRight ? 1 : -1) * ((columns === 1 ? 6 : gutter / 2) - offset);
   // In a row, it passes under the other pods and the status.
-  const out = edge === undefined ? [{ x: trunk, y: depth }] : [trunk, edge].map((at) => ({ x: at, y: depth - 3 }));
+  const under = depth - (aside ? 0.5 : 3);
+  const out = edge === undefined ? [{ x: trunk, y: depth }] : [trunk, edge].map((at) => ({ x: at, y: under }));
   return { socket, points: [socket, { x: trunk, y: socket.y }, ...out] };
+}
+
+/** A disk's wire leaves the bottom of its pod, unless another pod is in the way. */
+export function diskLine(grid: Grid, slot: number, exit: LineExit, slots: Slots): PodLine {
+  const { x, y } = placeAt(grid, slot);
+  const isFree = ![...slots.values()].some((other) => other > slot && (other - slot) % grid.columns === 0);
+  if (!isFree || exit.edge !== undefined) return podLine(grid, slot, exit, true);
+  const socket = { x: x + grid.width - Math.min(grid.width / 2, 14), y: y + grid.height };
+  return { socket, points: [socket, { ...socket, y: exit.depth }] };
 }

@@ -1,10 +1,10 @@
 import { useContext, useEffect, useMemo } from 'react';
 import { classNames } from '../../ui/class-names.ts';
 import { pathOf } from '../components/WiresNode.tsx';
-import { podLine, type LineExit, type PodLine } from '../nodes/pod-line.ts';
-import { hasBranches, type Grid, type Slots } from '../nodes/slots.ts';
+import { diskLine, podLine, type LineExit, type PodLine } from '../nodes/pod-line.ts';
+import type { Grid, Slots } from '../nodes/slots.ts';
 import { ColorsContext, workloadStyle } from '../../kit/look/workload-colors.ts';
-import { portKeyOf, TrafficContext } from './backends.ts';
+import { lineClassOf, portKeyOf, TrafficContext } from './backends.ts';
 
 interface EndpointWiresProps {
   readonly node: string;
@@ -18,24 +18,23 @@ interface EndpointWiresProps {
 const CORNER = 7;
 
 function branchOf({ points: [socket, corner, ...rest] }: PodLine): string {
-  if (rest.length === 0) return pathOf([socket!, corner!]);
+  if (rest.length === 0) return pathOf(corner ? [socket!, corner] : []);
   const radius = Math.min(CORNER, Math.abs(corner!.x - socket!.x));
   const { x, y } = corner!;
   const before = x - Math.sign(x - socket!.x) * radius;
   return `M${socket!.x} ${y}H${before}Q${x} ${y} ${x} ${y + radius}${pathOf(rest).replace('M', 'L')}`;
 }
 
-/** Draws a socket and a branch for each endpoint on a node whose Service has wires, and reports the ways for the requests. */
+/** Draws a socket and a branch for each endpoint on a node whose Service has wires, and the disks' wires. Reports their ways. */
 export function EndpointWires({ node, slots, grid, exit }: EndpointWiresProps) {
   const { backends, ports } = useContext(TrafficContext);
   const colors = useContext(ColorsContext);
   const wires = useMemo(() => {
     const here = backends.filter((backend) => backend.node === node && slots.has(backend.pod));
-    const services = [...new Set(backends.filter(({ hasLine }) => hasLine).map(({ service }) => service))];
-    return here.map((backend) => ({
-      ...backend,
-      ...podLine(grid, slots.get(backend.pod)!, exit, Math.max(0, services.indexOf(backend.service))),
-    }));
+    return here.map((backend) => {
+      const slot = slots.get(backend.pod)!;
+      return { ...backend, ...(backend.disk ? diskLine(grid, slot, exit, slots) : podLine(grid, slot, exit)) };
+    });
   }, [backends, node, slots, grid, exit]);
   useEffect(() => {
     const mine = new Map(wires.map((wire) => [portKeyOf(wire), wire.points] as const));
@@ -46,24 +45,27 @@ export function EndpointWires({ node, slots, grid, exit }: EndpointWiresProps) {
   // A trunk that a working pod shares with a failing one isn't red.
   const drawn = wires.filter(({ hasLine }) => hasLine).sort((a, b) => Number(b.fails) - Number(a.fails));
   if (drawn.length === 0) return null;
-  const lookOf = ({ version, fails }: (typeof wires)[number], className: string) => ({
-    className: classNames(className, fails && 'is-failing'),
-    style: workloadStyle(colors.get(version)),
+  const lookOf = (wire: (typeof wires)[number], className: string) => ({
+    className: classNames(className, lineClassOf(wire)),
+    style: workloadStyle(colors.get(wire.version)),
   });
   return (
     <svg className="pod-lines" width={1} height={1} aria-hidden="true">
-      {hasBranches(grid) &&
-        drawn.map((wire) => <path key={portKeyOf(wire)} d={branchOf(wire)} {...lookOf(wire, 'branch')} />)}
-      {[...new Map(drawn.map((wire) => [wire.pod, wire])).values()].map((wire) => (
-        <circle
-          key={wire.pod}
-          cx={wire.socket.x}
-          cy={wire.socket.y}
-          r={grid.height >= 24 ? 3.2 : 2.4}
-          data-endpoint={wire.pod.split('/').at(-1)}
-          {...lookOf(wire, 'socket')}
-        />
+      {drawn.map((wire) => (
+        <path key={portKeyOf(wire)} d={branchOf(wire)} {...lookOf(wire, 'branch')} />
       ))}
+      {drawn
+        .filter(({ disk }) => !disk)
+        .map((wire) => (
+          <circle
+            key={wire.pod}
+            cx={wire.socket.x}
+            cy={wire.socket.y}
+            r={grid.height >= 24 ? 3.2 : 2.4}
+            data-endpoint={wire.pod.split('/').at(-1)}
+            {...lookOf(wire, 'socket')}
+          />
+        ))}
     </svg>
   );
 }

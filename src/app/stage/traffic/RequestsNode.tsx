@@ -6,17 +6,14 @@ import { pathOf } from '../components/WiresNode.tsx';
 import type { Layout } from '../layout/layout.ts';
 import { useMotion, type Motion } from '../motion.ts';
 import { ColorsContext, workloadStyle } from '../../kit/look/workload-colors.ts';
-import { portKeyOf, TrafficContext } from './backends.ts';
+import { lineClassOf, portKeyOf, TrafficContext } from './backends.ts';
 import { RequestDots } from './RequestDots.tsx';
 import { endpointPaths, legsOf, requestPaths, wayOf, type EndpointPath } from './request-paths.ts';
 import { entryLine } from './traffic-lines.ts';
-import { lazy } from '../../ui/lazy.tsx';
 import { classNames } from '../../ui/class-names.ts';
-import { useCalls } from './useCalls.ts';
+import { CallArrows } from './CallArrows.tsx';
 import { useTallies } from './useTallies.ts';
 import { useStreams } from './useStreams.ts';
-
-const CallLines = lazy(() => import('./CallLines.tsx').then((module) => module.CallLines));
 
 /** Counts arrive once per virtual second. */
 const RECENT_US = 1_500_000;
@@ -26,14 +23,13 @@ const DETACH_MS = 600;
 const trunkOf = ({ backend, inside }: EndpointPath): string =>
   `${backend.service} ${backend.node} ${inside[0]!.x} ${inside[0]!.y}`;
 
-/** The lines from Services to their endpoints' nodes, the requests that travel on them, and a cross on a Service without endpoints. */
+/** The lines from Services and disks to their pods' nodes, the calls, the requests, and a cross where those fail. */
 export const RequestsNode = memo(function RequestsNode({
   data: { layout },
 }: NodeProps<Node<{ readonly layout: Layout }>>) {
   const { backends, entries, ports } = useContext(TrafficContext);
   const known = useStore(ports);
   const endpoints = useMemo(() => endpointPaths(layout, backends, known), [layout, backends, known]);
-  const calls = useCalls().drawn;
   const detached = useDetached(endpoints);
   const { tallies } = useTallies(RECENT_US);
   const latest = [...new Map(tallies.map((tally) => [`${tally.service}:${tally.port}`, tally])).values()];
@@ -78,7 +74,7 @@ export const RequestsNode = memo(function RequestsNode({
       {[...new Map(failures.map((at) => [`${at.x} ${at.y}`, at]))].map(([key, { x, y }]) => (
         <i key={key} className="request-failure" style={{ left: x, top: y }} aria-hidden="true" data-text="✕" />
       ))}
-      {calls.length > 0 && <CallLines layout={layout} calls={calls} />}
+      <CallArrows arrows={layout.arrows} />
       <RequestDots paths={requests} wires={wires} />
     </>
   );
@@ -97,9 +93,9 @@ function EndpointLine({
   return (
     <path
       ref={useMotion<SVGPathElement, boolean>(attached, motionFor)}
-      className={classNames('endpoint-line', !attached && 'endpoint-line--detached', backend.fails && 'is-failing')}
+      className={classNames('endpoint-line', !attached && 'endpoint-line--detached', lineClassOf(backend))}
       d={pathOf(line)}
-      pathLength={1}
+      pathLength={backend.disk === 'waiting' ? undefined : 1}
       style={workloadStyle(color)}
     />
   );

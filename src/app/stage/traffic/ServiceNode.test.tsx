@@ -31,7 +31,7 @@ test('a narrow card drops the namespace and the word Service before it cuts the 
   await wait(1);
   const label = (name: string, width: number) => card(name, 'tickets', width)?.querySelector('b')?.textContent;
   expect(label('storefront', 700)).toBe('Service storefront.tickets');
-  expect(label('storefront', 190)).toBe('storefront');
+  expect(label('storefront', 170)).toBe('storefront');
 });
 
 test("a pod that fails its readiness probe isn't counted as a ready endpoint", async () => {
@@ -56,5 +56,7 @@ test("a Service counts its dead endpoints, and doesn't claim that the others res
   await wait(30);
   await run({ type: 'fault', fault: 'power-off', target: 'node-1' });
   await wait(1);
-  expect(card('web', 'default', 240)).toHaveTextContent(/web1 of 3 dead$/);
+  expect(card('web')).toHaveTextContent(/web3 endpoints, 1 doesn't answer$/);
+  const squares = [...card('web', 'default', 200)!.querySelectorAll('.slot')].map(({ className }) => className);
+  expect(squares.sort()).toEqual(['slot slot--failing', 'slot slot--ready', 'slot slot--ready']);
 });

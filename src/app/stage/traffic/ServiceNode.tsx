@@ -2,90 +2,143 @@ import type { Node, NodeProps } from '@xyflow/react';
 import { Network } from 'lucide-react';
 import { memo, useContext } from 'react';
 import { useStore } from 'zustand';
-import { splitObjectKey } from '../../../read-cluster/objects.ts';
+import { endpointsOf, type Endpoint } from '../../../read-cluster/endpoints.ts';
+import { nameIn, splitObjectKey } from '../../../read-cluster/objects.ts';
 import { useTexts } from '../../i18n/index.ts';
 import { useAppStore } from '../../state/index.ts';
 import { classNames } from '../../ui/class-names.ts';
 import { useIsHighlighted, useSelected } from '../components/useActor.ts';
 import { LayersContext } from '../layers/layers.ts';
 import { textWidth } from '../../kit/look/text-width.ts';
-import { BESIDE_SERVICE_NAME } from '../layout/traffic.ts';
+import { ColorsContext, versionOf, workloadStyle } from '../../kit/look/workload-colors.ts';
 import { useHover } from '../../kit/gestures/useHover.ts';
-import { useEndpoints } from './useEndpoints.ts';
+import { useRevision } from '../desired-state/useWorkloads.ts';
+import { TrafficContext } from './backends.ts';
 import { useDescription } from './useDescription.ts';
 import { displayName } from '../components/MoreNode.tsx';
 import './traffic.css';
 
-/** The widths of the word Service, and of the number of endpoints with its word, in pixels. */
-const [KIND_WIDTH, STATUS_WIDTH] = [50, 70];
-const ICON_WIDTH = 22;
-const MIN_WIDTH_FOR_WORD = 180;
+/** The widths of a card's padding and gap, of the word Service and of its icon, in pixels. */
+const [PADDING, KIND_WIDTH, ICON_WIDTH] = [26, 52, 22];
+/** The distance from one endpoint's square to the next. With less room than `least`, a number replaces them. */
+const PITCH = { least: 8, most: 16 };
+const MAX_SQUARES = 24;
+/** The room that is kept for the endpoints, so that a card's name doesn't change with their number. */
+const ENDPOINTS_WIDTH = 36;
+/** From these widths, a card also says in words how many endpoints it has, and then what the Service does. */
+const [WITH_COUNT, WITH_ROLE] = [340, 500];
+
+interface SquaresProps {
+  readonly ready: readonly Endpoint[];
+  /** In pixels. */
+  readonly room: number;
+  /** Whether the card already says their number. */
+  readonly isCounted: boolean;
+}
+
+/** A square for each ready endpoint, in its pod's color. One that can't respond is crossed out. */
+function Squares({ ready, room, isCounted }: SquaresProps) {
+  const [{ world }, colors] = [useAppStore(), useContext(ColorsContext)];
+  const pitch = Math.min(PITCH.most, room / ready.length);
+  const answering = ready.filter(({ dead }) => !dead).length;
+  if (pitch < PITCH.least || ready.length > MAX_SQUARES)
+    return !isCounted && (answering < ready.length ? <b>{`${answering}/${ready.length}`}</b> : answering);
+  return (
+    <span className={classNames('slots', pitch < 12 && 'slots--narrow')} style={{ width: ready.length * pitch - 3 }}>
+      {ready.map(({ pod, dead }) => {
+        const record = world.object(pod);
+        const style = workloadStyle(record && colors.get(versionOf(record)));
+        return <i key={pod} className={`slot slot--${dead ? 'failing' : 'ready'}`} style={style} />;
+      })}
+    </span>
+  );
+}
+
+/** What a wide card says about the Service's address. */
+function useRole(key: string, isShown: boolean): string | undefined {
+  const { t } = useTexts('stage');
+  const { type, clusterIP: address, ports, externalName } = useAppStore().world.object(key)?.object['spec'] ?? {};
+  if (type === 'ExternalName') return t('service.alias', { name: externalName });
+  if (!isShown || address === undefined) return undefined;
+  if (address === 'None') return t('service.headless');
+  return type === 'NodePort' ? t('service.nodePort', { port: ports?.[0]?.nodePort }) : t('service.role', { address });
+}
 
 /** A Service. It isn't a machine: its rules are on every node. */
 export const ServiceNode = memo(function ServiceNode({
   id: key,
-  data: { width, label, isAlone },
-}: NodeProps<Node<{ readonly width: number; readonly label: string; readonly isAlone: boolean }>>) {
+  data: { width, label },
+}: NodeProps<Node<{ readonly width: number; readonly label: string }>>) {
   const { t } = useTexts('stage');
-  const selected = useSelected(key);
-  const highlighted = useIsHighlighted(key);
-  const spec = useStore(useAppStore().world.cell('objects', key))?.object['spec'];
-  const address: unknown = spec?.clusterIP;
-  const alias = spec?.type === 'ExternalName' ? String(spec.externalName) : undefined;
-  const port = spec?.type === 'NodePort' ? Number(spec.ports?.[0]?.nodePort) : 0;
-  const { ready, total, expected, dead } = useEndpoints(key);
-  const element = useDescription<HTMLDivElement>(
-    alias === undefined ? t('service.endpoints', { ready, total }) : t('service.alias', { name: alias }),
-  );
-  const free = width - BESIDE_SERVICE_NAME - textWidth(label);
-  const wide = width >= 500;
-  const hasAddress = (useContext(LayersContext).addresses ?? (selected || highlighted)) && (dead === 0 || width >= 700);
+  const { world } = useAppStore();
+  const [selected, highlighted] = [useSelected(key), useIsHighlighted(key)];
+  const record = useStore(world.cell('objects', key));
+  useRevision();
+  useStore(world.poweredOff.cell(''));
+  const all = record ? endpointsOf(world, key) : [];
+  const ready = all.filter((endpoint) => endpoint.ready);
+  const dead = ready.filter((endpoint) => endpoint.dead).length;
+  const isAlias = record?.object['spec']?.type === 'ExternalName';
+  const hasAddress = useContext(LayersContext).addresses ?? (selected || highlighted);
+  const role = useRole(key, hasAddress && (dead === 0 || width >= 700));
+  const counted = record ? t('service.endpoints', { ready: ready.length, total: all.length }) : t('service.missing');
+  const element = useDescription<HTMLDivElement>(isAlias ? role! : counted);
+  const failing = useContext(TrafficContext)
+    .calls.filter(({ to, fails }) => fails && to === key)
+    .map(({ from }) => t('service.callFails', { from: nameIn(from), to: nameIn(key) }));
   const { namespace } = splitObjectKey(key);
-  // Cards of one width agree on this, unless a name is very long.
-  const hasNamespace =
-    width >= 400 &&
-    namespace !== 'default' &&
-    !label.includes('.') &&
-    free >= KIND_WIDTH + STATUS_WIDTH + textWidth(namespace);
-  const listed = t('service.answers', { count: ready });
-  const silent = dead > 0 && t('service.dead', { count: dead });
+  const name = width >= 400 && namespace !== 'default' && !label.includes('.') ? `${label}.${namespace}` : label;
+  const free = width - PADDING - textWidth(name, { bold: true });
+  // The word goes first, and then the icon.
+  const [hasKind, hasIcon] = [KIND_WIDTH + ICON_WIDTH, ICON_WIDTH].map((needed) => free >= needed + ENDPOINTS_WIDTH);
+  const room = free - (hasKind ? KIND_WIDTH : 0) - (hasIcon ? ICON_WIDTH : 0);
+  const listed = t('service.answers', { count: ready.length });
   // It doesn't say that the others respond: a wrong port or a policy can stop their requests too.
-  const status = silent ? t('service.deadShort', { count: ready, dead }) : listed;
-  // Narrow cards all show a fraction, whatever their names, so that they can be compared.
-  const hasWord =
-    (isAlone || width >= MIN_WIDTH_FOR_WORD) && free >= STATUS_WIDTH + (dead > 0 && ready > 9 ? textWidth('00') : 0);
-  const count = hasWord ? status : `${ready - dead}/${expected}`;
+  const silent = dead > 0 ? t('service.dead', { count: dead }) : '';
+  const hasCount = width >= WITH_COUNT && ready.length > 0;
+  const status = isAlias ? role : record ? [listed, silent].filter(Boolean).join(', ') : counted;
   return (
     <div
       ref={element}
-      title={`Service ${displayName(key)}: ${alias ?? status}`}
+      title={[`Service ${displayName(key)}: ${status}`, ...failing].join('\n')}
       {...useHover(key)}
       className={classNames(
         'card service',
-        alias === undefined && ((dead > 0 && !wide) || ready === 0) && 'service--bad',
-        dead === 0 && ready > 0 && ready < expected && !hasWord && 'service--degraded',
+        ((!isAlias && dead === ready.length) || failing.length > 0) && 'service--bad',
+        !record && 'service--missing',
         selected && 'is-selected',
         highlighted && 'is-highlighted',
       )}
     >
-      {free >= KIND_WIDTH + STATUS_WIDTH + ICON_WIDTH && <Network size={15} aria-hidden="true" />}
+      {hasIcon && <Network size={15} aria-hidden="true" />}
       <b className="service__name">
-        {free >= KIND_WIDTH + STATUS_WIDTH && 'Service '}
-        {hasNamespace ? `${label}.${namespace}` : label}
+        {hasKind && 'Service '}
+        {name}
       </b>
-      {wide && hasAddress && typeof address === 'string' && (
-        <span className="service__role">
-          {address === 'None'
-            ? t('service.headless')
-            : port
-              ? t('service.nodePort', { port })
-              : t('service.role', { address })}
-        </span>
-      )}
-      {wide && alias !== undefined && <span className="service__role">{t('service.alias', { name: alias })}</span>}
+      {width >= WITH_ROLE && <span className="service__role">{role ?? failing[0]}</span>}
       <span className="service__endpoints">
-        {alias !== undefined ? 'CNAME' : wide && silent ? `${listed}, ` : count}
-        {wide && silent && <b>{silent}</b>}
+        {hasCount && (
+          <span>
+            {silent ? (
+              <>
+                {listed}, <b>{silent}</b>
+              </>
+            ) : (
+              listed
+            )}
+          </span>
+        )}
+        {ready.length > 0 ? (
+          <Squares
+            ready={ready}
+            room={room - (hasCount ? textWidth(`${listed}, ${silent}`) + 12 : 0)}
+            isCounted={hasCount}
+          />
+        ) : isAlias ? (
+          'CNAME'
+        ) : (
+          <b>{!record ? counted : width >= WITH_COUNT ? listed : t('service.none')}</b>
+        )}
       </span>
     </div>
   );

@@ -1,7 +1,6 @@
 import { createContext, useMemo } from 'react';
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import { useStore } from 'zustand';
-import { useShallow } from 'zustand/react/shallow';
 import { isHighlighted, useAppStore, useConcealed, type World } from '../../state/index.ts';
 import { useRevision } from '../desired-state/useWorkloads.ts';
 import type { Point } from '../../kit/look/geometry.ts';
@@ -9,13 +8,14 @@ import type { Layout } from '../layout/layout.ts';
 import { versionOf } from '../../kit/look/workload-colors.ts';
 import { endpointsOf } from '../../../read-cluster/endpoints.ts';
 import type { Entry } from '../../kit/traffic/entries.ts';
-import { useCalls } from './useCalls.ts';
+import type { DrawnDisk } from '../disks/useDisks.ts';
+import type { ServiceCall, StageCalls } from './service-calls.ts';
 import { useTallies } from './useTallies.ts';
-import { streamsIn } from '../../state/queries/traffic.ts';
+import { topOwnerKeyOf } from '../../../read-cluster/owners.ts';
 
-/** A pod that a Service sends requests to. */
+/** A pod that a Service sends requests to, or that uses a disk. */
 export interface Backend {
-  /** The keys of the Service and the pod. */
+  /** The keys of the Service or the disk, and of the pod. */
   readonly service: string;
   readonly pod: string;
   readonly ip: string;
@@ -27,7 +27,12 @@ export interface Backend {
   readonly hasLine?: boolean;
   /** Whether it's dead, or its recent requests all failed, other than through a Service that it calls. */
   readonly fails?: boolean;
+  /** Set for a disk's wire. */
+  readonly disk?: 'mounted' | 'waiting';
 }
+
+export const lineClassOf = ({ disk, dead, fails }: Backend): string | undefined =>
+  disk ? `disk-line disk-line--${dead ? 'dead' : disk}` : fails ? 'is-failing' : undefined;
 
 /** With more endpoints, finding their paths would slow the page down. */
 const MAX_BACKENDS = 100;
@@ -41,18 +46,11 @@ function hasRoomForLines({ nodes, hasRows }: Layout): boolean {
   return nodes.size <= MAX_LINED_NODES || !(hasRows || cards.some(({ y }) => y !== cards[0]!.y));
 }
 
-/** With more Services, only those that are pointed at, selected, named by the guide or in use get lines. */
-const MAX_LINED_SERVICES = 3;
-
-/** The ready endpoints of the given Services. Empty if there are too many to draw. */
-export function backendsOf(world: World, services: readonly string[]): Backend[] {
-  const ready = services.flatMap((service) =>
-    endpointsOf(world, service)
-      .filter((endpoint) => endpoint.ready)
-      .map((endpoint) => ({ service, ...endpoint })),
-  );
+/** The ready endpoints of a Service. Empty if there are too many to draw. */
+export function backendsOf(world: World, service: string): Backend[] {
+  const ready = endpointsOf(world, service).filter((endpoint) => endpoint.ready);
   if (ready.length > MAX_BACKENDS) return [];
-  return ready.flatMap(({ service, pod, ip, node, dead }) => {
+  return ready.flatMap(({ pod, ip, node, dead }) => {
     const record = world.object(pod);
     return record ? [{ service, pod, ip, node, dead, version: versionOf(record) }] : [];
   });
@@ -66,40 +64,42 @@ function useFailingIps(): ReadonlySet<string> {
   return new Set(targets.flatMap(({ ip, failed }) => (failed > 0 && !answering.has(ip) ? ip : [])));
 }
 
-/** The backends of the Services on the stage. The same array is returned until one of them changes. */
-export function useBackends(layout: Layout): readonly Backend[] {
+/** The Service that is pointed at, or else selected, itself or by one of its pods, or else named by the guide. */
+function useChosenService(keys: readonly string[]): string | undefined {
   const { world, highlight, selection } = useAppStore();
-  const keys = [...layout.services.keys()];
-  const pointed = useStore(
-    highlight,
-    useShallow((state) => keys.filter((key) => isHighlighted(state, key))),
-  );
+  const hovered = useStore(highlight, (state) => keys.find((key) => key === state.hovered));
+  const named = useStore(highlight, (state) => keys.find((key) => isHighlighted(state, key)));
   const selected = useStore(selection, (state) => state.selected?.key);
-  const failing = useFailingIps();
-  const { called, drawn } = useCalls();
-  const failedCallers = drawn.flatMap(({ fails, pods }) => (fails ? pods : []));
+  const isSelected = ({ pod }: Backend): boolean => [pod, topOwnerKeyOf(world, world.object(pod)!)].includes(selected!);
+  const serving = (key: string): boolean => backendsOf(world, key).some(isSelected);
+  return hovered ?? (selected && (keys.includes(selected) ? selected : keys.find(serving))) ?? named;
+}
+
+/**
+ * The backends of the Services on the stage, and the disks' pods. One Service has wires: the chosen one, or else a
+ * failing one that has endpoints, or else the users'. The same array is returned until one of them changes.
+ */
+export function useBackends(layout: Layout, calls: StageCalls, disks: readonly DrawnDisk[]): readonly Backend[] {
+  const { world } = useAppStore();
+  const keys = [...new Set([...calls.entrances, ...layout.services.keys()])].filter((key) => layout.services.has(key));
+  const [chosen, failingIps, isConcealed] = [useChosenService(keys), useFailingIps(), useConcealed()];
   useRevision();
   useStore(world.poweredOff.cell(''));
-  const streams = streamsIn(world);
-  const isUsed = (key: string): boolean => streams.some(({ service }) => key === `services/${service}`);
-  const isSelected = (key: string): boolean =>
-    key === selected || (selected !== undefined && endpointsOf(world, key).some(({ pod }) => pod === selected));
-  // The lines of a Service that only pods call would run into those of the calls.
-  const isUsual = (key: string): boolean =>
-    keys.length <= MAX_LINED_SERVICES && !(keys.length > 1 && called.includes(key));
-  const wanted = keys.filter((key) => isUsual(key) || pointed.includes(key) || isUsed(key) || isSelected(key));
+  const all = (layout.grid ? [] : keys)
+    .flatMap((key) => backendsOf(world, key))
+    .map((one) => ({ ...one, fails: one.dead || (failingIps.has(one.ip) && !calls.failingPods.includes(one.pod)) }));
+  const isFailing = ({ service, fails }: Backend): boolean =>
+    !isConcealed && (fails === true || calls.calls.some((call) => call.fails && call.to === service));
+  const wired = chosen ?? all.find(isFailing)?.service ?? keys[0];
   const hasRoom = hasRoomForLines(layout);
-  // A line from the second row would cross the first.
-  const isInFirstRow = (key: string): boolean => layout.services.get(key)!.y === layout.services.get(keys[0]!)!.y;
-  const all = layout.grid ? [] : backendsOf(world, keys);
-  const backends = all.length > 0 || layout.grid || wanted.length === keys.length ? all : backendsOf(world, wanted);
-  const json = JSON.stringify(
-    backends.map((backend) => ({
-      ...backend,
-      hasLine: hasRoom && wanted.includes(backend.service) && isInFirstRow(backend.service),
-      fails: backend.dead || (failing.has(backend.ip) && !failedCallers.includes(backend.pod)),
-    })),
-  );
+  const json = JSON.stringify([
+    ...all
+      .filter(({ service }) => service === wired || calls.entrances.includes(service))
+      .map((backend) => ({ ...backend, hasLine: hasRoom && backend.service === wired })),
+    ...disks
+      .flatMap(({ key, wires }) => (hasRoom && layout.disks.has(key) ? wires : []))
+      .map((wire) => ({ ...wire, hasLine: true })),
+  ]);
   return useMemo(() => JSON.parse(json) as Backend[], [json]);
 }
 
@@ -112,11 +112,15 @@ export const createPodPorts = (): PodPorts => createStore<ReadonlyMap<string, re
 interface TrafficContextValue {
   readonly backends: readonly Backend[];
   readonly entries: readonly Entry[];
+  readonly calls: readonly ServiceCall[];
+  readonly disks: readonly DrawnDisk[];
   readonly ports: PodPorts;
 }
 
 export const TrafficContext = createContext<TrafficContextValue>({
   backends: [],
   entries: [],
+  calls: [],
+  disks: [],
   ports: createPodPorts(),
 });

@@ -1,7 +1,9 @@
 import type { TallyRecord, TargetTally, TrafficStreamInspection } from '../../../protocol/index.ts';
-import { bottomOf, clamp, rightOf, type Point } from '../../kit/look/geometry.ts';
+import { bottomOf, clamp, rightOf, type Point, type Rect } from '../../kit/look/geometry.ts';
 import type { Layout } from '../layout/layout.ts';
 import { nodeRegions } from '../layout/node-card.ts';
+import { DISK_WIDTH } from '../layout/service-row.ts';
+import { DISK_TRACKS } from '../layout/spacing.ts';
 import { portKeyOf, type Backend } from './backends.ts';
 import { rulesFor, type Entry } from '../../kit/traffic/entries.ts';
 import { entryLine, INSET, usersLine } from './traffic-lines.ts';
@@ -30,16 +32,22 @@ export interface RequestPath {
 /** The distance between a node and a line that runs along its bottom edge, in pixels. */
 const UNDER_NODE = 3;
 
+/** A disk's wires all end at the top of its cylinder. */
+function inletOf(disk: Rect | undefined): Rect | undefined {
+  const cylinder = disk && disk.width > DISK_WIDTH.small ? DISK_WIDTH.cylinder : DISK_WIDTH.small;
+  return disk && { ...disk, x: rightOf(disk) - cylinder / 2 - INSET, y: disk.y + 1, width: 2 * INSET };
+}
+
 /** Finds the path of each backend whose pod has reported its port. */
 export function endpointPaths(
   layout: Layout,
   backends: readonly Backend[],
   ports: ReadonlyMap<string, readonly Point[]>,
 ): EndpointPath[] {
-  const services = [...layout.services.keys()];
+  const disks = [...layout.disks.keys()];
   return backends.flatMap((backend) => {
     const [service, node, port] = [
-      layout.services.get(backend.service),
+      backend.disk ? inletOf(layout.disks.get(backend.service)) : layout.services.get(backend.service),
       layout.nodes.get(backend.node),
       ports.get(portKeyOf(backend)),
     ];
@@ -48,10 +56,11 @@ export function endpointPaths(
     // The card's border is 1 px wide.
     const inside = port.map((at) => ({ x: node.x + 1 + pods.x + at.x, y: node.y + 1 + pods.y + at.y })).reverse();
     const exit = inside[0]!;
-    const y = layout.networkY + ((services.indexOf(backend.service) + 1) % 3) * 3 - 3;
+    const track = backend.disk ? 1 + (disks.indexOf(backend.service) % DISK_TRACKS.count) : 0;
+    const y = layout.networkY - track * DISK_TRACKS.pitch;
     if (node.isRow) {
       const [start, edge] = [rightOf(service) - INSET, rightOf(node)];
-      const margin = edge + layout.gap / 2;
+      const margin = edge + layout.gap / (backend.disk ? 4 : 2);
       const line = [
         { x: start, y: service.y },
         { x: start, y },

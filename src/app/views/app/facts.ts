@@ -7,7 +7,7 @@ import { entriesOf, routeOf, type Entry } from '../../kit/traffic/entries.ts';
 import { sumOf } from '../../kit/traffic/request-outcomes.ts';
 import type { World } from '../../state/index.ts';
 import type { Snapshot } from '../drawing/snapshot.ts';
-import { knownCalls } from './calls/known-calls.ts';
+import { knownCalls } from '../../state/queries/known-calls.ts';
 import { ranksOf } from './calls/ranks.ts';
 import {
   ADD_ON,
@@ -72,7 +72,8 @@ function usersOf({ world, tallies, atUs }: Snapshot, entries: readonly Entry[]):
 }
 
 function inCallOrder(snapshot: Snapshot, rows: readonly Row[]): Row[] {
-  const links = knownCalls(snapshot, rows).flatMap(({ from, service }) =>
+  const calls = snapshot.largeCluster.exists ? [] : knownCalls(snapshot.world, snapshot.atUs, rows);
+  const links = calls.flatMap(({ from, service }) =>
     rows.filter(({ services }) => services.some(({ key }) => key === service)).map(({ key }) => ({ from, to: key })),
   );
   const ranks = ranksOf(links);

@@ -13,7 +13,8 @@ import { versionOf } from '../../kit/look/workload-colors.ts';
 import type { World } from '../../state/index.ts';
 import type { Snapshot } from '../drawing/snapshot.ts';
 import { crowdsOf, type Crowd } from './crowds.ts';
-import { claimsOfStatefulSet, diskOf } from './disks.ts';
+import { diskOf } from './disks.ts';
+import { claimsOfStatefulSet } from '../../../read-cluster/disks.ts';
 import type { Extra, Health, PodFacts, Row, ServiceFacts } from './model.ts';
 import { NO_NODE, placeOf, type Place } from './places.ts';
 
@@ -136,9 +137,9 @@ function rowOf(snapshot: Snapshot, places: readonly Place[], key: string): Row {
   const crowds = crowdsByPlace(snapshot, places, record);
   const condition = conditionOfWorkload(snapshot, record, Object.values(crowds));
   const claims = [...pods.flatMap((pod) => pod.claims), ...volume.find(template, world)];
-  const disks = [...new Set([...claims, ...(largeCluster.exists ? [] : claimsOfStatefulSet(world, record))])].map(
-    (claim) => diskOf(world, places, claim, pods),
-  );
+  const disks = [
+    ...new Set([...claims, ...(largeCluster.exists ? [] : claimsOfStatefulSet(world, record).keys())]),
+  ].map((claim) => diskOf(world, places, claim, pods));
   const services = service.find(template, world).map((one) => serviceOf(world, one, condition));
   const extras = extrasOf(world, key, template);
   const isSubject = [{ key }, ...pods, ...disks, ...services, ...extras].some((one) => subjects.includes(one.key));

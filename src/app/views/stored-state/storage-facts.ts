@@ -4,7 +4,7 @@ import type { ConfiguredContainer } from '../../../read-cluster/config-sources.t
 import { isPoweredOff } from '../../../read-cluster/nodes.ts';
 import { createdUs, keyOf, objectsOf, splitObjectKey } from '../../../read-cluster/objects.ts';
 import { nodeNameOf } from '../../../read-cluster/pods.ts';
-import { volume as claims } from '../../kit/attachments/volume.ts';
+import { allowedValues, claimsOf } from '../../../read-cluster/disks.ts';
 import { refersTo, type World } from '../../state/index.ts';
 import type { Snapshot } from '../drawing/snapshot.ts';
 import { contentsOf, type Contents, mountAt } from '../drawing/contents.ts';
@@ -69,7 +69,7 @@ const volumeKeyOf = (claim: ObjectRecord | undefined): string | undefined =>
 export function storageKeys(world: World): string[] {
   const own = world.byResource.keys('persistentvolumeclaims');
   const bound = new Set(own.map((key) => volumeKeyOf(world.object(key))));
-  const wanted = userPods(world).flatMap((pod) => claims.find(pod.object, world));
+  const wanted = userPods(world).flatMap((pod) => claimsOf(pod.object));
   return [
     ...new Set([...own.filter(world.filter.shows), ...wanted]),
     ...world.byResource.keys('persistentvolumes').filter((key) => !bound.has(key)),
@@ -82,7 +82,7 @@ function subjectOf({ world, subjects, changed, shown = [] }: Snapshot, endings: 
   const deleted = endings.findLast(({ key }) => key.startsWith(CLAIM) && shown.some((name) => refersTo(name, key)));
   if (deleted && !subjects.some((key) => key.startsWith(CLAIM))) return deleted.key;
   const keys = storageKeys(world);
-  const usedBy = (pod: ObjectRecord): readonly string[] => claims.find(pod.object, world);
+  const usedBy = (pod: ObjectRecord): readonly string[] => claimsOf(pod.object);
   const scores = new Map(endings.flatMap(({ before, atUs }) => usedBy(before).map((key) => [key, atUs] as const)));
   for (const pod of userPods(world))
     for (const key of usedBy(pod))
@@ -128,7 +128,7 @@ function foldersOf(pod: ObjectRecord, claimName: string, contents: Contents): Fo
 
 /** The pods that use a claim, oldest first, after the last one that was deleted. */
 function podsOf({ world, atUs }: Snapshot, key: string, endings: readonly Ending[]): PodFacts[] {
-  const uses = (pod: ObjectRecord): boolean => pod.resource === 'pods' && claims.find(pod.object, world).includes(key);
+  const uses = (pod: ObjectRecord): boolean => pod.resource === 'pods' && claimsOf(pod.object).includes(key);
   const factsOf = (record: ObjectRecord, contents: Contents, deletedAtUs?: number): PodFacts => {
     const folders = foldersOf(record, splitObjectKey(key).name, contents);
     return { record, node: nodeNameOf(record), deletedAtUs, folders };
@@ -162,15 +162,6 @@ function cablesOf({ world, atUs }: Snapshot, volume: string, mountedOn: readonly
   return cables.filter(({ node }, at) => cables.findIndex((cable) => cable.node === node) === at);
 }
 
-function zonesOf(volume: ObjectRecord | undefined): string[] {
-  const terms = (volume?.object['spec']?.nodeAffinity?.required?.nodeSelectorTerms ?? []) as readonly {
-    readonly matchExpressions?: readonly { readonly key: string; readonly values?: string[] }[];
-  }[];
-  return terms
-    .flatMap(({ matchExpressions = [] }) => matchExpressions)
-    .flatMap(({ key, values = [] }) => (key.endsWith('zone') ? values : []));
-}
-
 /** Returns undefined if the cluster has never had a claim or a volume. */
 export function storageFacts(snapshot: Snapshot): StorageFacts | undefined {
   const { world } = snapshot;
@@ -195,7 +186,7 @@ export function storageFacts(snapshot: Snapshot): StorageFacts | undefined {
     claim,
     volume,
     listing: disk?.contents,
-    zones: zonesOf(volume?.record),
+    zones: allowedValues(volume?.record, /zone$/),
     pods: claim ? podsOf(snapshot, key, endings) : [],
     cables: volume && !volume.isDeleted ? cablesOf(snapshot, volume.name, disk?.mountedOn ?? [], endings) : [],
     storageClass: isAboutClaim ? volume?.record?.object['spec']?.storageClassName : undefined,

@@ -9,7 +9,8 @@ import { drawCalls, type Detail } from './draw.ts';
 import { withLanes } from './arrange.ts';
 import { widthNeeded } from './layout.ts';
 import { fails, idOf, rowOf, touches, USERS, type CallGraph, type Card, type Link } from './model.ts';
-import { ranksOf, waysFromUsers } from './ranks.ts';
+import { ranksOf } from './ranks.ts';
+import { waysFrom } from '../../../kit/traffic/call-order.ts';
 import { sharedIn } from './shelves.ts';
 import { cardSizes, sizes, type CardSize } from './sizes.ts';
 import type { Focus } from './words.ts';
@@ -51,7 +52,7 @@ export function callsFigure(graph: CallGraph, world: World, actions: AppActions,
   // People type these names into calls, so they're shortened only if that saves much and can't be misread.
   const isOnAll = cards.every(({ type, name }) => type === 'users' || type === 'router' || name.startsWith(start));
   const prefix = isOnAll && start.length >= MIN_PREFIX ? start : '';
-  const way = waysFromUsers(shared.main).get(focus.highlighted);
+  const way = waysFrom([USERS], shared.main).get(focus.highlighted);
   const traced = edges.filter((edge) => touches(edge, focus.highlighted) || way?.includes(edge));
   const context = { world, actions, graph, prefix, shared, focus, traced };
   const widthOf = (size: CardSize): number =>

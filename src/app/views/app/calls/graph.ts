@@ -6,7 +6,7 @@ import type { Snapshot } from '../../drawing/snapshot.ts';
 import { ADD_ON, type AppFacts, type Row } from '../model.ts';
 import { causesOf } from './causes.ts';
 import { entranceEdges } from './entrances.ts';
-import { knownCalls } from './known-calls.ts';
+import { knownCalls } from '../../../state/queries/known-calls.ts';
 import { fails, idOf, isTroubled, USERS, type CallGraph, type Card, type Edge } from './model.ts';
 
 /** A pod is busy from this CPU use, in percent. */
@@ -89,7 +89,7 @@ const asDrawn = ({ tookUs = 0, ...edge }: Edge): Edge => ({
 export function callGraph(snapshot: Snapshot, { namespaces }: AppFacts): CallGraph | undefined {
   const { world } = snapshot;
   const rows = namespaces.flatMap((one) => (ADD_ON.test(one.name) ? [] : one.rows));
-  const calls = knownCalls(snapshot, rows);
+  const calls = snapshot.largeCluster.exists ? [] : knownCalls(snapshot.world, snapshot.atUs, rows);
   if (!calls.some(({ isDeclared, service }) => isDeclared || service)) return undefined;
   const entrances = entranceEdges(snapshot).filter(
     ({ to }) => !ADD_ON.test(splitObjectKey(to).namespace) || !to.startsWith('services/'),

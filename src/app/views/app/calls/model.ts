@@ -1,6 +1,7 @@
 // Who calls whom. Like `AppFacts`, it is plain data.
 import type { CallOutcome, LoadReading } from '../../../../protocol/index.ts';
 import type { WorkloadCall } from '../../../state/queries/calls.ts';
+import type { CallLink } from '../../../kit/traffic/call-order.ts';
 import type { Named, Router, Row } from '../model.ts';
 
 export const USERS = 'users';
@@ -24,10 +25,7 @@ export interface Result {
 }
 
 /** The keys of two cards. */
-export interface Link {
-  readonly from: string;
-  readonly to: string;
-}
+export type Link = CallLink;
 
 export interface Edge extends Link, Result {
   readonly address: string;

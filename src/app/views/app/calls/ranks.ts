@@ -1,34 +1,12 @@
 import { USERS, type Link } from './model.ts';
-
-/** The linked keys, callers before callees. A cycle is entered where the users, or else the first caller, reach it. */
-function callOrder(links: readonly Link[]): string[] {
-  const [seen, order] = [new Set<string>(), [] as string[]];
-  const visit = (key: string): void => {
-    if (seen.has(key)) return;
-    seen.add(key);
-    for (const { from, to } of links) if (from === key) visit(to);
-    order.unshift(key);
-  };
-  const callers = links.map(({ from }) => from);
-  if (callers.includes(USERS)) visit(USERS);
-  [...callers.filter((key) => !links.some(({ to }) => to === key)), ...callers].forEach(visit);
-  return order;
-}
-
-/** The shortest way from the users to each key that they reach. */
-export function waysFromUsers(links: readonly Link[]): ReadonlyMap<string | undefined, readonly Link[]> {
-  const ways = new Map<string, Link[]>([[USERS, []]]);
-  for (const [from, way] of ways)
-    for (const link of links) if (link.from === from && !ways.has(link.to)) ways.set(link.to, [...way, link]);
-  return ways;
-}
+import { callOrder, waysFrom } from '../../../kit/traffic/call-order.ts';
 
 /** A workload with this many calls, such as a front end, stays near the users even if a detour also leads to it. */
 const MANY_CALLS = 4;
 
 /** Turns the last link of each such detour around. */
 function withoutDetours(links: readonly Link[]): Link[] {
-  const ways = waysFromUsers(links);
+  const ways = waysFrom([USERS], links);
   const isDetour = ({ from, to }: Link): boolean =>
     ways.has(from) &&
     ways.get(from)!.length > ways.get(to)!.length &&
@@ -39,7 +17,7 @@ function withoutDetours(links: readonly Link[]): Link[] {
 /** Gives each linked key a rank after those of its callers. Unlike dagre's rankers, it can keep ranks to what `fits`. */
 export function ranksOf(all: readonly Link[], fits = (_keys: string[]): boolean => true): Map<string, number> {
   const links = withoutDetours(all);
-  const order = callOrder(links);
+  const order = callOrder(links, USERS);
   const forward = links.filter(({ from, to }) => order.indexOf(from) < order.indexOf(to));
   const callersOf = (key: string): string[] => forward.flatMap(({ from, to }) => (to === key ? from : []));
   const calleesOf = (key: string): string[] => forward.flatMap(({ from, to }) => (from === key ? to : []));

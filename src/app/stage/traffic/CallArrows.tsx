@@ -1,0 +1,41 @@
+import { useContext } from 'react';
+import { nameIn } from '../../../read-cluster/objects.ts';
+import { useTexts } from '../../i18n/index.ts';
+import { classNames } from '../../ui/class-names.ts';
+import { pathOf } from '../components/WiresNode.tsx';
+import type { Arrow } from '../layout/service-row.ts';
+import { TrafficContext } from './backends.ts';
+
+/** An arrow for each call between two Services' cards. The one where requests start to fail is red and has a cross. */
+export function CallArrows({ arrows }: { readonly arrows: readonly Arrow[] }) {
+  const { t } = useTexts('stage');
+  const { calls } = useContext(TrafficContext);
+  const drawn = arrows.map((arrow) => ({
+    ...arrow,
+    fails: calls.some(({ from, to, fails }) => fails && from === arrow.from && to === arrow.to),
+  }));
+  // A red arrow is over those that share its track.
+  return drawn
+    .toSorted((a, b) => Number(a.fails) - Number(b.fails))
+    .map(({ from, to, points, isIndirect, fails }) => {
+      const [before, end] = [points.at(-2)!, points.at(-1)!];
+      const isUpward = before.x === end.x;
+      const cross = isUpward ? before : { x: (before.x + end.x) / 2 - 3, y: end.y };
+      const key = fails ? 'callFails' : isIndirect ? 'reaches' : 'called';
+      const text = t(`service.${key}`, { from: nameIn(from), to: nameIn(to) });
+      return (
+        <svg
+          key={`${from} ${to}`}
+          className={classNames('wires call', fails && 'call--fails', isIndirect && 'call--indirect')}
+          width={1}
+          height={1}
+          role="img"
+        >
+          <title>{text}</title>
+          <path d={pathOf(points)} />
+          <path d="m-6 -4.5l5 4.5l-5 4.5" transform={`translate(${end.x} ${end.y}) rotate(${isUpward ? -90 : 0})`} />
+          {fails && <path d={`M${cross.x - 3.5} ${cross.y - 4}l7 8m0 -8l-7 8`} />}
+        </svg>
+      );
+    });
+}
