@@ -25,8 +25,8 @@ test('every pod has a slot, and moves only when all gaps close, also if a namesp
       const before = node.pods;
       const isRemoved = living.delete(key);
       const others = [...living];
-      if (isRemoved) remove(key);
-      else (living.add(key), add(key));
+      if (!isRemoved) living.add(key);
+      (isRemoved ? remove : add)(key);
       expect(node.pods.slice(0, node.room)).toEqual(expect.arrayContaining([...living]));
       if (node.pods.length < before.length)
         expect(node.pods.filter((one) => isRemoved || one !== key)).toEqual(
