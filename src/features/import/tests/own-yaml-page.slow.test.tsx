@@ -288,6 +288,7 @@ test("a kustomization shows its output read-only, and Undo brings back text that
 test('a failure that Kubeglass may have caused offers a stand-in, and the drill gets only stand-ins', async () => {
   await open(deployment("command: [nc, -zv, db.rds.amazonaws.com, '5432']", '', 'busybox'));
   await press('Use a stand-in for busybox');
+  await shows('1 pod runs a stand-in: a simple program that replaces your image');
   await press('Run failure drill', await leadsWith('Your pod is Ready.'));
   await region('Failure drill');
   await shows('The drill assumes that your app works');

@@ -11,6 +11,7 @@ import { selectedBy, WORKLOAD_KINDS } from '../../../../diagnosis/workloads.ts';
 import type { Say } from '../../../../diagnosis/words.ts';
 import { isOneOf } from '../../../../protocol/collections.ts';
 import type { ObjectRecord } from '../../../../protocol/index.ts';
+import { runsStandIn } from '../../../../read-cluster/containers.ts';
 import { isReady, isTerminating, keyOf, objectsOf } from '../../../../read-cluster/objects.ts';
 import { controllerOf, lineageOf } from '../../../../read-cluster/owners.ts';
 import { nodeNameOf } from '../../../../read-cluster/pods.ts';
@@ -126,12 +127,14 @@ function overallFinding(
       text: compact(statuses !== '' && t('overall.statuses', { statuses }), text).join(' '),
     };
   const allReady = t(counts.count === 2 ? 'overall.bothReady' : 'overall.allReady', counts);
+  const standIns = pods.filter(runsStandIn).length;
+  const notes = compact(text, standIns > 0 && t('overall.standIns', { count: standIns })).join(' ') || undefined;
   const added = run.summary.added.length;
-  if (added === 0) return { tone: 'ok', title: allReady, text };
+  if (added === 0) return { tone: 'ok', title: allReady, text: notes };
   return {
     tone: 'wait',
     title: t('overall.withAdded', { count: added }),
-    text: compact(allReady, text).join(' '),
+    text: compact(allReady, notes).join(' '),
   };
 }
 

@@ -125,6 +125,9 @@ export const ownYaml = {
     finished_one: 'Your pod finished successfully.',
     finished_other: 'All {{count}} pods finished successfully.',
     noPods: 'Nothing was rejected, and no pod is running.',
+    standIns_one: "1 pod runs a stand-in: a simple program that replaces your image, so your code isn't tested.",
+    standIns_other:
+      "{{count}} pods run a stand-in: a simple program that replaces your image, so your code isn't tested.",
     served: 'Requests from simulated users succeed.',
     failing: 'Requests from simulated users are failing.',
   },

@@ -146,6 +146,10 @@ export const ownYaml: Translation<typeof english> = {
     finished_one: '파드 {{count}}개가 성공적으로 완료되었습니다.',
     finished_other: '파드 {{count}}개가 성공적으로 완료되었습니다.',
     noPods: '거부된 오브젝트는 없으며, 실행 중인 파드도 없습니다.',
+    standIns_one:
+      '파드 {{count}}개는 이미지 대신 단순한 모의 프로그램(stand-in)을 실행하므로, 앱의 코드는 시험하지 않습니다.',
+    standIns_other:
+      '파드 {{count}}개는 이미지 대신 단순한 모의 프로그램(stand-in)을 실행하므로, 앱의 코드는 시험하지 않습니다.',
     served: '가상 사용자의 요청이 성공합니다.',
     failing: '가상 사용자의 요청이 실패하고 있습니다.',
   },
