@@ -45,7 +45,7 @@ const DRAG_DISTANCE = 60;
 function answerPress({ target, clientX, clientY, button, isPrimary }: PointerEvent): void {
   if (!(target instanceof Element) || !target.closest('#first-picture') || button !== 0 || !isPrimary) return;
   html.dataset['picture'] = 'held';
-  const card = target.closest<HTMLElement>('.node-card');
+  const card = target.closest<HTMLElement>('.node-card, .machine-card');
   const node = card?.closest<HTMLElement>('.react-flow__node');
   const zoom = card ? card.getBoundingClientRect().width / card.offsetWidth : 1;
   const gesture = new AbortController();

@@ -135,6 +135,13 @@ test('on a slow connection, the picture stays until the cluster is there, and a 
   await page.getByRole('group', { name: 'node-3 (powered off)' }).waitFor();
 });
 
+test('the control plane in the picture can be dragged away by its header', async () => {
+  const { page, picture, start } = await openPicture();
+  await picture.locator('.control-plane__title:visible').dragTo(picture.locator('.service:visible'));
+  await start();
+  await page.getByRole('group', { name: 'control-plane (powered off)' }).waitFor();
+});
+
 test('a node in the picture follows the pointer, and the drag survives the start of the page', async () => {
   const { page, picture, start } = await openPicture();
   const header = picture.locator('.node-card__header:visible', { hasText: 'node-1' });

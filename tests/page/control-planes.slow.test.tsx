@@ -65,7 +65,7 @@ test("etcd's quorum follows its members, and only the leaders show their work", 
 
 test("minikube says that the control plane's components are its static pods", async () => {
   const app = await openApp({ hash: '#start=minikube' });
-  await shows('The components above are the static pods on minikube');
+  await shows('Its components are the static pods below');
   await app.user.click(await screen.findByRole('button', { name: 'etcd-minikube' }));
   await shows('The kubelet starts a static pod from a file on its node');
 });

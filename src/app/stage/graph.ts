@@ -105,7 +105,7 @@ export function graphOf(layout: Layout, keys: string): Node[] {
   const client = cards.get('kubectl');
   return [
     ...(client ? [group('kubectl', 'kubectl', client, 'kubectl', actor(KUBECTL))] : []),
-    decoration('frame', 'control-plane', frame, { layout }),
+    decoration('frame', 'control-plane', frame, { layout, keys, name: servers.length === 1 && servers[0]!.machine }),
     // The frames are behind the wires.
     ...(layout.cloud
       ? [{ ...decoration('cloud frame', 'cloud', ORIGIN, { layout, isBackground: true }), zIndex: -2 }]

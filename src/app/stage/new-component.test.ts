@@ -21,7 +21,6 @@ test.each([
     size: { width, height: 600 },
     workers: [{ name: 'node-1', zone: 'a' }],
     controlPlanes,
-    machineCards: true,
     components: above.filter(({ always }) => !always).map(({ id }) => id),
     etcd: [],
     detailed: false,

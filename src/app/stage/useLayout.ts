@@ -2,7 +2,8 @@ import { useContext, useMemo } from 'react';
 import { useStore } from 'zustand';
 import { MAX_DETAILED_NODES } from '../../protocol/index.ts';
 import { componentsAt } from '../kit/components/index.ts';
-import { listedPods, refersTo, useAppStore, useConcealed } from '../state/index.ts';
+import { listedPods, useAppStore, useConcealed } from '../state/index.ts';
+import { isDnsPod, useDnsFailure } from './components/DnsPods.tsx';
 import { leadsIn } from '../../read-cluster/outage.ts';
 import { isExternalEtcd, type ControlPlaneInput } from './layout/control-plane.ts';
 import { layoutStage, type Fold, type LayoutInput } from './layout/layout.ts';
@@ -30,7 +31,7 @@ export function useLayout(
   const namesZones = useStore(highlight, ({ shown }) => shown.some((name) => /^zone\b/.test(name)));
   const [first = '', second] = controlPlane.controlPlanes;
   const hasOwnDns = useStore(playback, ({ topology }) => topology?.dns === 'control-plane');
-  const isDrawn = (pod: string): boolean => !hasOwnDns || !pod.startsWith('pods/kube-system/coredns-');
+  const isDrawn = (pod: string): boolean => !hasOwnDns || !isDnsPod(pod);
   const isConcealed = useConcealed();
   const runsPods = useStore(
     world.podsByNode.cell(first),
@@ -41,11 +42,10 @@ export function useLayout(
   const daemons = useDaemonSize();
   const input = useMemo((): LayoutInput | undefined => {
     if (controlPlane.controlPlanes.length === 0) return undefined;
-    // A control plane machine that runs the user's pods gets a whole card, in place of its name bar.
+    // A control plane machine that runs the user's pods also gets a card among the nodes.
     const hasCard = names.includes(first) || (runsPods && names.length < MAX_DETAILED_NODES);
     const all = hasCard ? [...new Set([first, ...names])] : names;
     const workers = all.map((name) => ({ name, zone: world.get('machines', name)?.zone ?? '' }));
-    const machineCards = controlPlane.machineCards && !hasCard;
     return {
       size,
       isProjected,
@@ -58,7 +58,6 @@ export function useLayout(
       podLines,
       daemons,
       ...controlPlane,
-      machineCards,
       ...traffic,
     };
   }, [
@@ -89,15 +88,13 @@ export function useLayout(
 function useControlPlane(): ControlPlaneInput & Pick<LayoutInput, 'played'> {
   const played = usePlayedCards();
   const opened = useOpenedCard();
-  const { world, settings, highlight, playback } = useAppStore();
+  const { world, settings, playback } = useAppStore();
   const controlPlanes = useStore(world.machinesByRole.cell('control-plane'));
   const first = controlPlanes[0] ?? '';
   const etcd = useStore(world.machinesByRole.cell('etcd'));
   const processes = useStore(world.actorsByMachine.cell(first));
   const detailed = useStore(settings, ({ instruments }) => instruments);
-  const named = useStore(highlight, ({ shown }) =>
-    shown.some((name) => name.includes('/') && refersTo(name, `nodes/${first}`)),
-  );
+  const hasDns = useDnsFailure(controlPlanes.length > 1);
   const leader = useStore(playback, () =>
     controlPlanes.length > 1
       ? controlPlanes.findIndex((name) => leadsIn(world.get('actors', `${name}/kube-scheduler`)))
@@ -107,7 +104,7 @@ function useControlPlane(): ControlPlaneInput & Pick<LayoutInput, 'played'> {
     () => ({
       controlPlanes,
       leadingScheduler: played ? 0 : leader,
-      machineCards: (detailed || named || controlPlanes.length > 1) && processes.includes(`${first}/kubelet`),
+      hasDns,
       components: componentsAt('above', first, processes)
         .map(({ id }) => id)
         .filter((id) => id !== 'etcd' && id !== 'kubectl'),
@@ -119,10 +116,9 @@ function useControlPlane(): ControlPlaneInput & Pick<LayoutInput, 'played'> {
         played,
         controlPlanes: controlPlanes.slice(0, 1),
         etcd: [],
-        machineCards: false,
         detailed: false,
       }),
     }),
-    [played, controlPlanes, first, etcd, processes, detailed, named, leader, opened],
+    [played, controlPlanes, first, etcd, processes, detailed, hasDns, leader, opened],
   );
 }

@@ -30,8 +30,6 @@ export const controlPlanes = {
   quorumHelp: 'etcd can store a change only while a quorum (a majority of its members) is up.',
   proxyPod: 'The kube-proxy pod runs the kube-proxy process below',
   staticPods: {
-    long: 'The components above are the static pods on {{node}}',
-    short: "Above: this node's static pods",
     component:
       'This pod runs the component of the same name in the control plane, so the stage shows it in both places.',
   },

@@ -6,6 +6,13 @@ export const stage = {
   balancerNoQuorum: 'No API server can answer without etcd',
   controlPlanePurpose: 'Decides what runs on which node',
   controlPlane: 'Control plane',
+  machine: {
+    own: 'on a machine of its own',
+    shared: "shares the worker's machine",
+    below: 'runs on the node {{name}}',
+    staticPods: '{{note}}. Its components are the static pods below',
+    noDns: 'DNS lookups fail',
+  },
   fold: {
     open: 'Show the components',
     close: 'Fold the control plane',

@@ -32,8 +32,6 @@ export const controlPlanes: Translation<typeof english> = {
   quorumHelp: 'etcd는 쿼럼(멤버의 과반수)이 정상일 때만 변경 사항을 저장할 수 있습니다.',
   proxyPod: '아래 kube-proxy 프로세스는 같은 이름의 파드가 실행합니다',
   staticPods: {
-    long: '위 컴포넌트는 {{node}}의 스태틱 파드입니다',
-    short: '위: 이 노드의 스태틱 파드',
     component: '이 파드는 컨트롤 플레인에 있는 같은 이름의 컴포넌트를 실행하므로 두 곳에 모두 표시됩니다.',
   },
 };

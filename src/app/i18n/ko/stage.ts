@@ -9,6 +9,13 @@ export const stage: Translation<typeof english> = {
   balancerNoQuorum: 'etcd 없이는 어느 API 서버도 응답 불가',
   controlPlanePurpose: '어느 노드에서 무엇을 실행할지 정합니다',
   controlPlane: '컨트롤 플레인',
+  machine: {
+    own: '전용 머신에서 실행',
+    shared: '워커 노드와 같은 머신에서 실행',
+    below: '{{name}} 노드에서 실행',
+    staticPods: '{{note}}. 각 컴포넌트는 아래의 스태틱 파드입니다',
+    noDns: 'DNS 조회 실패',
+  },
   fold: {
     open: '컴포넌트 펼치기',
     close: '컨트롤 플레인 접기',

@@ -16,7 +16,7 @@ import { EtcdStatus } from '../failures/AffectedStatus.tsx';
 import { ComponentFailureStatus } from '../failures/ComponentFailureStatus.tsx';
 import { useEtcdOutage, useOutage } from '../../kit/failures/useOutage.ts';
 import { requestStages, type ApiServer } from '../layout/control-plane.ts';
-import { useActorState, useSelected } from './useActor.ts';
+import { useActorState, useIsOff, useSelected } from './useActor.ts';
 import { useActorVersion, VersionTag } from './VersionTag.tsx';
 import { Slot } from '../../feature-api/Slot.tsx';
 import { StepNumbers } from '../steps/StepNumbers.tsx';
@@ -43,7 +43,8 @@ export const ApiServerBar = memo(function ApiServerBar({ server, replicated }: A
   const isPlayed = usePlayedCards() !== undefined;
   const version = useActorVersion(actor);
   const outage = useOutage(actor);
-  const failure = !replicated && rect.width >= 440 ? outage : undefined;
+  const isOff = useIsOff(machine);
+  const failure = !isOff && !replicated && rect.width >= 440 ? outage : undefined;
   const mark = useDecision('refusal');
   const refusal = mark?.actor === actor && state === 'running' && !failure ? mark : undefined;
   const etcdOutage = useEtcdOutage();
@@ -51,7 +52,7 @@ export const ApiServerBar = memo(function ApiServerBar({ server, replicated }: A
   const running = state === 'running' && !failure && !refusal && !cause;
   const hasCounters = rightOf(rect) - (stages.at(-1)?.x ?? Infinity) > 200;
   const hasIcon = rect.width >= (replicated && running && !version ? 170 : 400);
-  const look = failure ? 'stopped' : cause ? 'affected' : state;
+  const look = isOff ? 'absent' : failure ? 'stopped' : cause ? 'affected' : state;
   return (
     <div className={classNames('api-server', `api-server--${look}`, selected && 'is-selected')}>
       {hasIcon && <Waypoints size={replicated ? 13 : 15} aria-hidden="true" />}
@@ -60,7 +61,7 @@ export const ApiServerBar = memo(function ApiServerBar({ server, replicated }: A
       </b>
       <StepNumbers header={actor} room={stages.length > 0 ? 0 : rect.width / 8} />
       {version && (refusal || (running && !hasCounters)) && <VersionTag of="kube-apiserver" version={version} />}
-      {failure ? <ComponentFailureStatus outage={failure} /> : state !== 'running' && <span>{t(state)}</span>}
+      {failure ? <ComponentFailureStatus outage={failure} /> : state !== 'running' && !isOff && <span>{t(state)}</span>}
       {refusal && <Refusal mark={refusal} />}
       {cause && !refusal && (
         // The load balancer under several narrow bars says it once for all of them.

@@ -1,5 +1,5 @@
 import type { Node, NodeProps } from '@xyflow/react';
-import { ChevronDown, ChevronRight, Split } from 'lucide-react';
+import { Split } from 'lucide-react';
 import { memo, useContext, type KeyboardEvent, type MouseEvent, type ReactNode } from 'react';
 import { useStore } from 'zustand';
 import { useTexts } from '../../i18n/index.ts';
@@ -17,12 +17,15 @@ import { targetAttribute } from '../../kit/gestures/targets.ts';
 import { actorOf, isEtcd, isExternalEtcd, parseCardId } from '../layout/control-plane.ts';
 import { type Rect, rightOf, styleOf } from '../../kit/look/geometry.ts';
 import type { Layout } from '../layout/layout.ts';
+import { placeOf } from '../layout/route.ts';
 import { InvolvedContext } from '../involved.ts';
 import { FoldContext } from '../useFold.ts';
 import { useHidden } from '../useHidden.ts';
 import { ApiServerBar } from './ApiServerBar.tsx';
 import { ComponentCard } from './ComponentCard.tsx';
+import { ControlPlaneHeader } from './ControlPlaneHeader.tsx';
 import { Grip } from './Grip.tsx';
+import { OffCard } from './OffCard.tsx';
 import { useActorState, useIsHighlighted, useSelected } from './useActor.ts';
 
 const loadReplicated = () => import('./replicated.ts');
@@ -36,12 +39,14 @@ const BALANCER = 'outside/load-balancer';
 
 /** The control plane: a frame with its components, or one bar with its latest decision. */
 export const ControlPlaneNode = memo(function ControlPlaneNode({
-  data: { layout },
-}: NodeProps<Node<{ readonly layout: Layout }>>) {
+  data: { layout, keys },
+}: NodeProps<Node<{ readonly layout: Layout; readonly keys: string }>>) {
   const { t } = useTexts('stage');
   const { folded, frame, notch, title, servers, machines, pending } = layout;
   const numbers = Math.min(useNumbersIn(FOLDED_BAR).length, Math.floor(frame.width / 150)) * NUMBER_WIDTH;
   const isEmpty = useIsEmpty(layout);
+  const off = useStore(useAppStore().world.poweredOff.cell(''));
+  const isOff = servers.length === 1 && off.includes(servers[0]!.machine);
   const setFold = useContext(FoldContext);
   const { readOnly } = useInteractions();
   const named = useStore(useAppStore().highlight, ({ shown }) => shown.includes('control-plane'));
@@ -58,12 +63,12 @@ export const ControlPlaneNode = memo(function ControlPlaneNode({
     if (event.key === 'Enter') openView();
     else setFold(folded ? 'open' : 'folded');
   };
-  const Chevron = folded ? ChevronRight : ChevronDown;
   return (
     <div
       className={classNames(
         'control-plane',
         folded && 'control-plane--folded',
+        isOff && 'control-plane--off',
         (layout.subject ?? layout.cloud?.band) && 'control-plane--continued',
       )}
       role="group"
@@ -79,32 +84,24 @@ export const ControlPlaneNode = memo(function ControlPlaneNode({
         {...(folded ? { onClick: toggle } : { onDoubleClick: openView })}
       >
         {notch && <Ground frame={frame} notch={notch} isEmpty={isEmpty} />}
-        {folded && (
+        {folded && !isOff && (
           <LatestDecision left={rightOf(title)} pendingWidth={pending.width} right={numbers + 12}>
             {servers.length > 1 && <Quorum width={frame.width - title.width - numbers - 20} hasName />}
           </LatestDecision>
         )}
-        <StepNumbers header={FOLDED_BAR} room={numbers} />
+        {!isOff && <StepNumbers header={FOLDED_BAR} room={numbers} />}
       </div>
-      {machines.map((rect) => (
-        <div key={rect.x} className="control-plane__machine" style={styleOf(rect)} />
+      {machines.map((rect, index) => (
+        <div key={rect.x} className={outlineClass(off.includes(servers[index]!.machine))} style={styleOf(rect)} />
       ))}
-      <button
-        type="button"
-        className="control-plane__title"
-        style={styleOf(title)}
-        aria-expanded={!folded}
-        title={t(folded ? 'fold.open' : 'fold.close')}
-        onClick={toggle}
-      >
-        {t('controlPlane')}
-        <Chevron size={14} aria-hidden="true" />
-      </button>
+      <ControlPlaneHeader layout={layout} keys={keys} onToggle={toggle} />
       {/* What the user is working with must not fold away. */}
-      <div onClickCapture={() => setFold('open')}>{!folded && <Components layout={layout} />}</div>
+      <div onClickCapture={() => setFold('open')}>{!folded && <Components layout={layout} off={off} />}</div>
     </div>
   );
 });
+
+const outlineClass = (isOff: boolean) => classNames('control-plane__machine', isOff && 'control-plane__machine--off');
 
 /** The radius of the notch's corner, in pixels. */
 const CORNER = 10;
@@ -149,7 +146,8 @@ function onSecondClick(action: () => void): void {
   addEventListener('click', listener, { capture: true, once: true });
 }
 
-function Components({ layout }: { readonly layout: Layout }) {
+/** `off` has the names of the machines without power. */
+function Components({ layout, off }: { readonly layout: Layout; readonly off: readonly string[] }) {
   const { cards, servers, balancer, etcdGroup } = layout;
   const replicated = servers.length > 1;
   const inside = [...cards].filter(([id]) => !['kubectl', 'control-plane'].includes(parseCardId(id).process));
@@ -159,7 +157,8 @@ function Components({ layout }: { readonly layout: Layout }) {
       {replicated && <ServerLinks layout={layout} />}
       {inside.map(([id, rect]) => {
         const actor = actorOf(id, servers);
-        const View = etcdGroup && isEtcd(id) ? EtcdMemberCard : replicated ? ReplicaCard : ComponentCard;
+        const Powered = etcdGroup && isEtcd(id) ? EtcdMemberCard : replicated ? ReplicaCard : ComponentCard;
+        const View = !isExternalEtcd(id) && off.includes(placeOf(actor).machine) ? OffCard : Powered;
         return (
           <Actor key={id} id={actor} label={replicated && !isExternalEtcd(id) ? actor : id} rect={rect}>
             <View actor={actor} width={rect.width} height={rect.height} isClosed={layout.closed?.includes(id)} />

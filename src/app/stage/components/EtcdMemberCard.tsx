@@ -1,16 +1,14 @@
 import { PowerOff } from 'lucide-react';
 import { memo } from 'react';
-import { useStore } from 'zustand';
 import { useTexts } from '../../i18n/index.ts';
 import { useInspection } from '../../kit/components/use-inspection.ts';
-import { useAppStore } from '../../state/index.ts';
 import { classNames } from '../../ui/class-names.ts';
 import { isExternalEtcd } from '../layout/control-plane.ts';
 import { placeOf } from '../layout/route.ts';
 import { Card } from './Card.tsx';
 import type { ComponentCardProps } from './ComponentCard.tsx';
 import { LeaderTag } from './ReplicaCard.tsx';
-import { useActorState } from './useActor.ts';
+import { useActorState, useIsOff } from './useActor.ts';
 
 /** One of several etcd members, with its Raft role. An external one is a machine, so it has a machine's name bar. */
 export const EtcdMemberCard = memo(function EtcdMemberCard({ actor, width, height }: ComponentCardProps) {
@@ -19,7 +17,7 @@ export const EtcdMemberCard = memo(function EtcdMemberCard({ actor, width, heigh
   const { machine } = placeOf(actor);
   const state = useActorState(actor);
   const { role, term, members = [] } = useInspection(actor, 'etcd')?.raft ?? {};
-  const off = useStore(useAppStore().world.cell('machines', machine), (record) => record?.powered === false);
+  const off = useIsOff(machine);
   const isLearner = members.some((member) => member.machine === machine && member.is === 'learner');
   const isRunning = state === 'running';
   const isLeader = isRunning && role === 'leader';

@@ -12,8 +12,7 @@ import type { Layout } from '../layout/layout.ts';
 import { isNameless, SharedGridContext } from '../nodes/shared-grid.ts';
 import { WorkloadLegend } from '../nodes/WorkloadLegend.tsx';
 
-const StaticPodsNote = lazy(() => import('./StaticPodsNote.tsx').then((module) => module.StaticPodsNote));
-const ProxyPodNote = lazy(() => import('./StaticPodsNote.tsx').then((module) => module.ProxyPodNote));
+const ProxyPodNote = lazy(() => import('./ProxyPodNote.tsx').then((module) => module.ProxyPodNote));
 
 const LINE = 18;
 /** Text starts on the right of the wires to lower rows. */
@@ -62,13 +61,8 @@ export const LabelsNode = memo(function LabelsNode({ data: { layout } }: NodePro
           {t('workers')}
         </span>
       )}
-      {headings && !hasLegend && hasHeading && host && !layout.folded && (
-        <>
-          <StaticPodsNote node={host} left={left} top={top} width={nextWire - left - 6} />
-          {nodes.size === 1 && (
-            <ProxyPodNote node={host} left={nextWire + 8} top={top} width={lane.width - nextWire - 8} />
-          )}
-        </>
+      {headings && !hasLegend && hasHeading && host && !layout.folded && nodes.size === 1 && (
+        <ProxyPodNote node={host} left={nextWire + 8} top={top} width={lane.width - nextWire - 8} />
       )}
       {nodes.size <= MAX_LABELED &&
         !layout.subject &&

@@ -10,7 +10,7 @@ import type { Point } from '../../kit/look/geometry.ts';
 import type { Layout } from '../layout/layout.ts';
 import { placeOf } from '../layout/route.ts';
 import { useHidden } from '../useHidden.ts';
-import { useActorState } from './useActor.ts';
+import { useActorState, useIsOff } from './useActor.ts';
 
 export const pathOf = (points: readonly Point[]): string =>
   points.map(({ x, y }, index) => `${index === 0 ? 'M' : 'L'}${x} ${y}`).join(' ');
@@ -80,10 +80,12 @@ function useWireFault(
 ): { readonly fault?: 'off' | 'cut' | 'slow'; readonly ms?: number } {
   const { world } = useAppStore();
   const machine = client.includes('/') ? placeOf(client).machine : client;
-  const powered = useStore(world.cell('machines', machine), (record) => record?.powered !== false);
+  const isOff = useIsOff(machine);
   const keys = useStore(world.linkFaults.cell(''));
   const isStopped = useStore(world.cell('actors', client), (record) => record?.state === 'stopped');
-  if (!powered || isStopped) return { fault: 'off' };
+  // Inside a control plane machine without power, its header already reports the fault.
+  if (isOff && machine === placeOf(server).machine) return {};
+  if (isOff || isStopped) return { fault: 'off' };
   const links = keys
     .flatMap((key) => world.get('links', key) ?? [])
     .filter((link) => joins(link, client, machine, server));

@@ -13,6 +13,9 @@ export function useActorState(id: string): ShownState {
   return useStore(world.cell('actors', id), (record) => record?.state ?? missing);
 }
 
+export const useIsOff = (machine: string): boolean =>
+  useStore(useAppStore().world.cell('machines', machine), (record) => record?.powered === false);
+
 /** Whether the guide's step names an object, or the pointer is on its name. */
 export const useIsHighlighted = (key: string): boolean =>
   useStore(useAppStore().highlight, (state) => isHighlighted(state, key));

@@ -16,10 +16,12 @@ export function ComponentFailureStatus({ outage, isBrief }: { readonly outage: O
   if (isBrief) return plain(state === 'restarted' ? 'wait' : 'bad', t(`failure.state.${state}`));
   return (
     <div className="failure-status failure-status--component">
-      <p role="group" aria-label={t('failure.really')}>
-        <span>{t('failure.really')}</span>
-        <b className={state === 'restarted' ? 'tone--wait' : 'tone--bad'}>{t(`failure.state.${state}`)}</b>
-      </p>
+      {state !== 'off' && (
+        <p role="group" aria-label={t('failure.really')}>
+          <span>{t('failure.really')}</span>
+          <b className={state === 'restarted' ? 'tone--wait' : 'tone--bad'}>{t(`failure.state.${state}`)}</b>
+        </p>
+      )}
       <p role="group" aria-label={t('failure.believes')}>
         <span>{t('failure.believed')}</span>
         <b className={believed === 'leads' ? 'tone--ok' : 'tone--lost'}>{t(`failure.belief.${believed}`, { other })}</b>

@@ -66,6 +66,19 @@ test('dragging a node into the tray powers it off, and dragging it out powers it
   expect(tray()).toBeNull();
 });
 
+test.each([
+  ['empty', 'control-plane'],
+  ['minikube', 'minikube'],
+  ['ha', 'control-plane-2'],
+])('in %s, dragging the header of the control plane powers off %s', async (preset, name) => {
+  const app = await openStage({ hash: `#start=${preset}` });
+  const header = document.querySelector('.control-plane__header .control-plane__title') ?? (await card(name));
+  pull(header, above(500), IN_TRAY)();
+  expect(await faults(app)).toEqual([`power-off ${name}`]);
+  pull(await find('group', `${name} (powered off)`, tray()!), IN_TRAY, above(300))();
+  expect(await faults(app)).toEqual([`power-off ${name}`, `power-on ${name}`]);
+});
+
 test('outside the tray, a short drag changes nothing and a long one powers the node off', async () => {
   const app = await openStage();
   const release = pull(node('node-1'), above(500), above(450));

@@ -42,7 +42,7 @@ export function useGrab({ takeNodes, takePart, scrolls }: Hands) {
     const { clientX, clientY, pointerType, timeStamp } = event;
     const [at, isFinger] = [event.target as Element, pointerType === 'touch'];
     if (event.button !== 0 || event.shiftKey || (isFinger && !event.isPrimary) || at.closest('input, select')) return;
-    const node = targetAt(at.closest('.react-flow__node-worker, .react-flow__node-machine'));
+    const node = targetAt(at.closest('.react-flow__node-worker, .react-flow__node-machine, .control-plane__header'));
     const machine = takeNodes && node && machineOf(node.target);
     const found = targetAt(at.closest('.control-plane__actor, .daemon, .pod'));
     const part = found && (isPod(found.target) || processSwitch(found.target)) ? found : undefined;

@@ -2,7 +2,7 @@ import { useReactFlow, useReactFlowStoreApi, type Node, type XYPosition } from '
 import { useCallback, useMemo, useRef, useState } from 'react';
 import { store, voidsStorm } from '../../state/index.ts';
 import type { Rect } from '../../kit/look/geometry.ts';
-import { inSight, withHeldNode, type HeldNode } from '../layout/held-node.ts';
+import { holdsControlPlane, inSight, withHeldNode, type HeldNode } from '../layout/held-node.ts';
 import { Routes } from '../layout/route.ts';
 import { fault, isPowered } from '../../kit/gestures/actions.ts';
 import { startDrag, type Spot } from '../../kit/gestures/drag.ts';
@@ -39,6 +39,8 @@ function isPulledOut({ position: home, data }: Node, { position, overTray, zoom 
 
 /** The graph nodes that draw something between cards. */
 const FOLLOWERS = new Set(['subject', 'wires', 'requests']);
+/** The graph nodes that draw the control plane. */
+const CONTROL_PLANE = new Set(['frame', 'pending']);
 
 /** The graph and the routes of its messages, with the dragged card in the user's hand. */
 function withDrag(graph: Node[], routes: Routes, drag: Drag | undefined): { nodes: Node[]; routes: Routes } {
@@ -50,11 +52,15 @@ function withDrag(graph: Node[], routes: Routes, drag: Drag | undefined): { node
     ...inSight(drag.position, home, drag.sight),
     ...(card.data['isRow'] === true && { x: drag.position.x }),
   };
-  const id = card.type === 'worker' ? String(card.data['name']) : card.id;
+  const id = card.type === 'machine' ? card.id : String(card.data['name']);
   const isPulled = !drag.isOff && isPulledOut(card, drag);
   const layout = withHeldNode(routes.layout, { id, home, position, isPulled });
   const nodes = graph.map((node) => {
     if (node === card) return { ...node, position, data: { ...node.data, isHeld: true }, zIndex: HELD_LAYER };
+    if (CONTROL_PLANE.has(node.id) && holdsControlPlane(layout, id)) {
+      const [x, y] = [node.position.x + position.x - home.x, node.position.y + position.y - home.y];
+      return { ...node, position: { x, y }, zIndex: HELD_LAYER };
+    }
     return FOLLOWERS.has(node.id) ? { ...node, data: { ...node.data, layout } } : node;
   });
   return { nodes, routes: new Routes(layout) };
@@ -85,7 +91,7 @@ export function useNodeDrag(graph: Node[], routes: Routes) {
   const { tray, isInTray } = useTray(graph);
   const [drag, setDrag] = useState<Drag>();
   const take: TakeNodes = (from, [name = '']) => {
-    const card = graph.find(({ type, data }) => type !== 'outside' && data['name'] === name);
+    const card = graph.findLast(({ type, data }) => type !== 'outside' && data['name'] === name);
     const isOff = !isPowered(name);
     if (!card || (isOff && voidsStorm('restore')(store().playback.getState()))) return;
     const dragTo = (at: Spot): Drag => {

@@ -2,7 +2,6 @@ import { layoutEtcdGroup, type EtcdGroup } from './etcd-group.ts';
 import {
   bottomOf,
   centerOf,
-  clamp,
   equal,
   rightOf,
   splitColumns,
@@ -13,7 +12,7 @@ import {
 import { USUAL_SPACING, type Spacing } from './spacing.ts';
 
 /**
- * Identifies a card: a component's ID, `control-plane` for the machine, or the machine name of an external etcd
+ * Identifies a card: a component's ID, `control-plane` for one of several machines, or the machine name of an external etcd
  * member. With several control planes, the cards of the second one and later end in `:INDEX`.
  */
 export type CardId = string;
@@ -21,8 +20,8 @@ export type CardId = string;
 export interface ControlPlaneInput {
   /** The names of the control plane machines. */
   readonly controlPlanes: readonly string[];
-  /** Whether each machine gets a card of its own. */
-  readonly machineCards: boolean;
+  /** Whether each of several machines has a row for CoreDNS's pods. */
+  readonly hasDns?: boolean;
   /** The IDs of the components that run on each machine, apart from etcd and the API server. */
   readonly components: readonly string[];
   /** The machines of an external etcd cluster. Empty if etcd runs on the control plane machines. */
@@ -90,7 +89,7 @@ export const ROW = 24;
 export const ROW_GAP = 4;
 /** The width of the space that a vertical wire runs in. */
 export const WIRE_LANE = 10;
-const TITLE_WIDTH = 122;
+const TITLE_WIDTH = 138;
 const FOLDED_HEIGHT = 30;
 const KUBECTL_WIDTH = 82;
 const STAGE_WIDTH = 76;
@@ -114,7 +113,7 @@ export function cardHeights(input: ControlPlaneInput, compact: boolean): Readonl
 /** The columns of the components' `stacks`, and then etcd's. */
 function columnsOf(input: ControlPlaneInput, row: Rect, stacks: number, compact: boolean): Rect[] {
   if (hasShortRow(input, compact)) {
-    const gap = input.machineCards ? WIRE_LANE : SHORT_ROW.gap;
+    const { gap } = SHORT_ROW;
     const spare = SHORT_ROW.widths.reduce((rest, width) => rest - width, row.width - 2 * gap);
     const opened = [...input.components, 'etcd'].indexOf(input.opened!);
     const shareOf = (at: number): number => (opened < 0 ? SHORT_ROW.shares[at]! : Number(at === opened));
@@ -122,9 +121,7 @@ function columnsOf(input: ControlPlaneInput, row: Rect, stacks: number, compact:
     return splitColumns(row, widths, gap);
   }
   const weights = stacks > 2 ? [23.7, 38, 25.6, 39] : compact ? [4, 5] : [23.7, 40.6, 35.7];
-  // The machine's wire needs a lane beside the first column, even if that is the only one.
-  const used = { ...row, width: row.width - (input.machineCards && stacks === 0 ? WIRE_LANE : 0) };
-  return splitColumns(used, [...weights.slice(0, stacks), weights.at(-1)!], WIRE_LANE);
+  return splitColumns(row, [...weights.slice(0, stacks), weights.at(-1)!], WIRE_LANE);
 }
 
 export const TITLE: Rect = { x: 0, y: 0, width: TITLE_WIDTH, height: ROW };
@@ -199,19 +196,14 @@ export function layoutControlPlane(
 ): ControlPlane {
   const [padding, barHeight] = compact ? [4, ROW] : [width >= 700 ? 10 : 6, spacing.bar];
   const below = compact ? 4 : 6;
-  const row = { x: padding, y: ROW + (input.machineCards ? 4 : 0), width: width - 2 * padding, height: cardHeight };
+  const row = { x: padding, y: ROW, width: width - 2 * padding, height: cardHeight };
   const lowest = { ...row, y: bottomOf(row) + spacing.wires, height: barHeight };
   const { bar, notch, kubectl } = besideKubectl(lowest, spacing.wires, below);
   const isShort = hasShortRow(input, compact);
   const stacks = (compact && !isShort ? [input.components] : stacksOf(input.components)).filter((ids) => ids[0]);
   const columns = columnsOf(input, row, stacks.length, compact);
   const etcd = layoutEtcd(input.etcd, columns.at(-1)!, bar);
-  const cards = [
-    ...stacks.flatMap((ids, index) => stackCards(ids, columns[index]!, bar)),
-    ...etcd.cards,
-    kubectl,
-    ...(input.machineCards ? [machineCard(columns[0]!, bar)] : []),
-  ];
+  const cards = [...stacks.flatMap((ids, index) => stackCards(ids, columns[index]!, bar)), ...etcd.cards, kubectl];
   const stages = input.detailed && !compact && bar.width >= MIN_WIDTH_FOR_STAGES ? stagesIn(bar) : [];
   const store = { x: centerOf(stages.at(-1) ?? columns.at(-1)!).x, y: bar.y };
   return {
@@ -253,16 +245,6 @@ function layoutEtcd(members: readonly string[], column: Rect, bar: Rect) {
   if (members.length === 0) return { cards: stackCards(['etcd'], column, bar), group: undefined };
   const group = layoutEtcdGroup(column, members.length);
   return { cards: group.members.flatMap((rect, at) => stackCards([members[at]!], rect, bar)), group };
-}
-
-/** The machine's name bar is beside the frame's title. Its wire runs down on the right of the first column. */
-function machineCard(firstColumn: Rect, bar: Rect) {
-  const x = Math.max(bar.x + 8, rightOf(firstColumn) + WIRE_LANE / 2);
-  const left = clamp(x - 12, TITLE_WIDTH, TITLE_WIDTH + 160);
-  const rect = { ...TITLE, x: left, width: Math.min(199, rightOf(bar) - left) };
-  const inside = clamp(x, left + 12, rightOf(rect) - 12);
-  const wire = [{ x, y: bar.y }, ...[x, inside].map((at) => ({ x: at, y: ROW + 2 })), { x: inside, y: ROW }];
-  return { id: 'control-plane', rect, wire };
 }
 
 function stagesIn(bar: Rect): Rect[] {

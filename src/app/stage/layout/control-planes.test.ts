@@ -21,7 +21,6 @@ const shop = (changes: Partial<LayoutInput> = {}) =>
     fold: 'if-needed',
     workers: numbered('node-', 3).map((name) => ({ name, zone: name })),
     controlPlanes: MACHINES,
-    machineCards: true,
     components: ['kube-scheduler', 'kube-controller-manager'],
     etcd: numbered('etcd-', 3),
     detailed: false,

@@ -61,7 +61,6 @@ export function layoutControlPlanes(
   const isRoomy = inner.width >= machines.length * (ROOMY_COLUMN + COLUMN_GAP) - COLUMN_GAP;
   const band = { ...inner, height: etcdBandHeight(etcd.length) };
   const heights = heightsOf(input, isRoomy ? spare : 0);
-  const nameHeight = input.machineCards ? ROW + INSET : INSET;
   const stackHeight = Math.max(
     0,
     heights.reduce((sum, height) => sum + height + ROW_GAP, -ROW_GAP),
@@ -70,7 +69,7 @@ export function layoutControlPlanes(
     x: inner.x,
     y: isBeside ? inner.y : bottomOf(band) + 8,
     width: inner.width - (isBeside ? etcdWidth + COLUMN_GAP + ROW_GAP : 0),
-    height: Math.max(band.height, nameHeight + stackHeight + 6 + ROW + INSET),
+    height: Math.max(band.height, nameHeightOf(input) + INSET + stackHeight + 6 + ROW + INSET),
   };
   const gap = isBeside ? 20 : 8;
   const lowest = { ...inner, y: bottomOf(box) + gap, height: ROW };
@@ -92,7 +91,7 @@ export function layoutControlPlanes(
   ];
   return {
     folded: false,
-    machines: input.machineCards ? outlines : [],
+    machines: outlines,
     frame: { x: 0, y: 0, width, height: bottomOf(balancer) + padding },
     notch,
     title: TITLE,
@@ -107,6 +106,8 @@ export function layoutControlPlanes(
 
 /** The ID of a component's card on the control plane with this index. */
 export const cardIdOf = (process: string, index: number): CardId => (index === 0 ? process : `${process}:${index}`);
+
+const nameHeightOf = ({ hasDns }: ControlPlaneInput): number => (hasDns ? 2 * ROW : ROW);
 
 /** The components of one machine, from the top. */
 const stackOf = ({ components, etcd }: ControlPlaneInput): readonly string[] =>
@@ -154,11 +155,8 @@ function serverIn(outline: Rect, machine: string, balancer: Rect, busY: number |
 /** A machine's name bar and the cards of its components. */
 function cardsIn(outline: Rect, bar: Rect, index: number, input: ControlPlaneInput, heights: number[], height: number) {
   const column = { x: bar.x, y: bar.y - 6 - height, width: bar.width - WIRE_LANE, height };
-  const rect = { ...outline, height: ROW };
+  const rect = { ...outline, height: nameHeightOf(input) };
   const wire = wireUp(bar, rect, rightOf(bar) - WIRE_LANE / 2);
   const ids = stackOf(input).map((process) => cardIdOf(process, index));
-  return [
-    ...(input.machineCards ? [{ id: cardIdOf('control-plane', index), rect, wire }] : []),
-    ...stackCards(ids, column, bar, heights),
-  ];
+  return [{ id: cardIdOf('control-plane', index), rect, wire }, ...stackCards(ids, column, bar, heights)];
 }

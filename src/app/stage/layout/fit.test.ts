@@ -12,7 +12,6 @@ const shop = (size: Size, nodes: number, zones = 3): LayoutInput => ({
   size,
   workers: numbered('node-', nodes).map((name, at) => ({ name, zone: `zone-${at % zones}` })),
   controlPlanes: ['control-plane'],
-  machineCards: false,
   components: ['kube-scheduler', 'kube-controller-manager'],
   etcd: [],
   detailed: false,

@@ -33,7 +33,6 @@ const stage = (changes: Partial<LayoutInput> = {}): Layout =>
     size: LAPTOP,
     workers: workers(3),
     controlPlanes: planes(1),
-    machineCards: false,
     components: COMPONENTS,
     etcd: [],
     detailed: false,
@@ -100,7 +99,6 @@ const anyStage = fc
       .map((of) => workers(...of)),
     fold: fc.constantFrom('open', 'open', 'folded', 'auto'),
     controlPlanes: fc.constantFrom(1, 1, 2, 3, 5).map(planes),
-    machineCards: fc.boolean(),
     components: fc
       .integer({ min: 0, max: 5 })
       .map((count) => [...COMPONENTS, ...numbered('extra-', 3)].slice(0, count)),
@@ -421,7 +419,7 @@ describe('routes', () => {
   });
 
   test("messages between the daemons of a control plane aren't drawn, because one card stands for them", () => {
-    const withCard = new Routes(stage({ machineCards: true }));
+    const withCard = new Routes(stage());
     expect(withCard.between('control-plane/kubelet', 'control-plane/linux')).toBeUndefined();
     expect(withCard.between('control-plane/linux', 'node-1/linux')).toBeDefined();
   });

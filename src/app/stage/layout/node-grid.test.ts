@@ -11,7 +11,6 @@ const stageOf = (count: number, zones: number, size: Size) =>
     size,
     workers: workers(count, zones),
     controlPlanes: ['control-plane'],
-    machineCards: false,
     components: ['kube-scheduler', 'kube-controller-manager'],
     etcd: [],
     detailed: false,

@@ -1,5 +1,5 @@
 import type { MachineRecord } from '../../../protocol/index.ts';
-import { isExternalEtcd, isEtcd, type ApiServer } from './control-plane.ts';
+import { isExternalEtcd, ROW, isEtcd, type ApiServer } from './control-plane.ts';
 import { bottomOf, centerOf, rightOf, type Point, type Rect } from '../../kit/look/geometry.ts';
 import type { Layout } from './layout.ts';
 import { nameInset, nodeRegions, pathInNode, portOf } from './node-card.ts';
@@ -152,7 +152,7 @@ export class Routes {
     if (a.node !== undefined && a.node === b.node)
       return pathInNode(a.node, placeOf(from).component, placeOf(to).component);
     // One card stands for both processes, so there is nothing to draw, as for a probe of a control plane's own pod.
-    if (a.wire !== undefined && a.wire === b.wire && this.layout.cards.has(a.wire)) return undefined;
+    if (a.wire !== undefined && a.wire === b.wire && a.at.y < bottomOf(this.layout.bar)) return undefined;
     // So does a large cluster's zone.
     if (a.wire === b.wire && this.zones.has(placeOf(from).machine)) return undefined;
     if (isEtcd(a.wire ?? '') && isEtcd(b.wire ?? '')) {
@@ -206,6 +206,8 @@ export class Routes {
     // Requests from the terminal leave from the users' machine too.
     if (component === 'traffic' || (machine === 'users' && component === 'linux'))
       return users && { at: usersPort(users, services) };
+    // A single machine's daemons have no wire. Their packets leave from its header.
+    if (onMachine && servers.length === 1 && !this.layout.folded) return { at: { x: 0, y: ROW / 2 }, wire: machine };
     const process = isExternalEtcd(machine) ? machine : onMachine ? 'control-plane' : component;
     const id = index > 0 ? `${process}:${index}` : process;
     return cards.has(id) ? { at: wires.get(id)!.at(-1)!, wire: id } : undefined;

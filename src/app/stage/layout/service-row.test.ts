@@ -86,7 +86,6 @@ const anyApp = fc
       fold: 'auto',
       workers: Array.from({ length: nodes }, (_, at) => ({ name: `node-${at + 1}`, zone: 'a' })),
       controlPlanes: ['control-plane'],
-      machineCards: false,
       components: ['kube-scheduler', 'kube-controller-manager'],
       etcd: [],
       detailed: false,

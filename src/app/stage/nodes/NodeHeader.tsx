@@ -1,4 +1,5 @@
 import { Power, Server } from 'lucide-react';
+import type { ReactNode } from 'react';
 import { useStore } from 'zustand';
 import { parseTime } from '../../../protocol/time.ts';
 import type { NodeHealth } from '../../../read-cluster/nodes.ts';
@@ -28,6 +29,10 @@ interface NodeHeaderProps {
   readonly rect: Rect;
   /** Whether it is a row's name plate, which has the status under the name if it is high enough. */
   readonly isRow?: boolean;
+  /** Is drawn in place of the label. */
+  readonly heading?: ReactNode;
+  /** Replaces the Node's status. Empty for none. */
+  readonly ownStatus?: string | undefined;
 }
 
 /** If a label still doesn't fit, it keeps this many of its last characters, which tell it from its siblings. */
@@ -53,22 +58,30 @@ function useWait(name: string, view: NodeHealth, failure: NodeFailure | undefine
   };
 }
 
-/** A node's header: its name, its steps' numbers, and as much of its status and its Lease as there is room for. */
-export function NodeHeader({ name, label, view, off, failure, isRow, rect: { x, y, width, height } }: NodeHeaderProps) {
+function useStatusWord({ name, view, off, ownStatus }: NodeHeaderProps): string {
   const { t } = useTexts('stage');
-  const { topology, settings, world, highlight } = useAppStore();
-  const awaitsAnswer = useStore(highlight, (state) => state.awaitsAnswer);
+  const { topology, world } = useAppStore();
   const isBare = useStore(topology, (cluster) => cluster?.bare === true);
-  const detailed = useStore(settings, ({ instruments }) => instruments);
   // A kubelet registers only when it starts, so a running one whose Node was deleted isn't joining.
   const hasBooted = useStore(world.cell('actors', `${name}/kubelet`), (actor) => actor?.state === 'running');
   // `kubectl get nodes` prints NotReady for both values of the condition, False and Unknown.
   const joining = off || isBare || hasBooted ? t('noNode') : t('booting');
-  const word = view.status === 'joining' ? joining : view.status === 'Ready' ? t('ready') : t('notReady');
+  return ownStatus ?? (view.status === 'joining' ? joining : view.status === 'Ready' ? t('ready') : t('notReady'));
+}
+
+/** A node's header: its name, its steps' numbers, and as much of its status and its Lease as there is room for. */
+export function NodeHeader(props: NodeHeaderProps) {
+  const { name, label, view, off, failure, isRow, heading, ownStatus } = props;
+  const { x, y, width, height } = props.rect;
+  const { t } = useTexts('stage');
+  const { settings, highlight } = useAppStore();
+  const awaitsAnswer = useStore(highlight, (state) => state.awaitsAnswer);
+  const detailed = useStore(settings, ({ instruments }) => instruments && ownStatus === undefined);
+  const word = useStatusWord(props);
   const version = useShownVersion(view.kubeletVersion);
   const isStacked = isRow === true && height >= STACKED_HEIGHT;
   const inset = nameInset({ width, height, isRow: isRow === true });
-  const hasIcon = inset > NAME_INSET;
+  const hasIcon = inset > NAME_INSET || heading !== undefined;
   const hasNumbers = useNumbersIn(`nodes/${name}`).length > 0;
   const afterName = width - inset - textWidth(label, { size: hasIcon ? 13 : 12 }) - (hasIcon ? 34 : 8);
   const beside = isStacked ? width : afterName - (hasNumbers ? NUMBER_WIDTH + (hasIcon ? 0 : 8) : 0);
@@ -93,7 +106,7 @@ export function NodeHeader({ name, label, view, off, failure, isRow, rect: { x, 
   const phase = countdown && isTold && failure?.recoveryPhase;
   const next = (phase === 'silent' || phase === 'toleration') && t(`failure.countdown.${phase}`);
   const spare = isStacked ? 0 : free - textWidth(status ?? '') - (isVm ? VM_WIDTH : 0);
-  const Sign = off ? Power : hasIcon ? Server : undefined;
+  const Sign = off ? Power : hasIcon || word === '' ? Server : undefined;
   return (
     <div
       className={classNames(
@@ -107,7 +120,8 @@ export function NodeHeader({ name, label, view, off, failure, isRow, rect: { x, 
       {/* The name and the countdown matter more than the sign. */}
       {(!countdown || free >= 0) &&
         (Sign ? <Sign size={hasIcon ? 15 : 12} aria-hidden="true" /> : <Glyph tone={view.tone} />)}
-      <NodeName name={name} label={label} />
+      <NodeName name={name} label={heading ? '' : label} />
+      {heading}
       {!(countdown && free < -SIGN_WIDTH) && (
         <StepNumbers header={`nodes/${name}`} room={(next ? 0 : spare) + NUMBER_WIDTH} />
       )}

@@ -36,14 +36,14 @@ export const NumbersContext = createContext(createStore<Numbers>()(() => ({ all:
 export const FOLDED_BAR = 'control-plane';
 
 /** A node's header also stands for its daemons and its pods. Undefined if the actor isn't on the stage. */
-function headerOf(actor: string, { folded, cloud, nodes, cards }: Layout, world: World): string | undefined {
+function headerOf(actor: string, { folded, cloud, nodes }: Layout, world: World): string | undefined {
   const { machine, component } = placeOf(actor);
   if (machine === 'users' && component !== 'kubectl') return 'users/traffic';
   if (!/^(nodes|pods)$/.test(machine) && /^(etcd|kubectl|kube-(?!proxy)|cloud-|cluster-)/.test(component))
     return folded && !cloud?.clients.some(({ id }) => id === component) ? FOLDED_BAR : actor;
   const pod = machine === 'pods' && world.object(actor);
   const node = pod ? nodeNameOf(pod) : machine === 'nodes' ? component : machine;
-  const hasBar = cards.has('control-plane') && world.get('machines', node)?.role === 'control-plane';
+  const hasBar = !folded && world.get('machines', node)?.role === 'control-plane';
   return nodes.has(node) || hasBar ? `nodes/${node}` : undefined;
 }
 

@@ -40,7 +40,6 @@ test('requests pass through the load balancer, or through the Ingress to the Ser
     size: { width: 796, height: 571 },
     workers: [],
     controlPlanes: ['control-plane'],
-    machineCards: false,
     components: [],
     etcd: [],
     detailed: false,

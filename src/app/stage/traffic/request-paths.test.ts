@@ -11,7 +11,6 @@ const layout = layoutStage({
   size: { width: 796, height: 571 },
   workers: ['node-1', 'node-2'].map((name) => ({ name, zone: 'a' })),
   controlPlanes: ['control-plane'],
-  machineCards: false,
   components: [],
   etcd: [],
   detailed: false,
