@@ -37,6 +37,20 @@ test('the palette finds an object, lists it first the next time, and runs a faul
   await card('node-3 (powered off)');
 });
 
+test.each([
+  ['en', 'power off master', /^Power off: control-plane/],
+  ['en', 'power off control plane', /^Power off: control-plane/],
+  ['ko', '마스터 전원 끄기', /^전원 끄기: control-plane/],
+  ['ko', '컨트롤 플레인 끄기', /^전원 끄기: control-plane/],
+] as const)('in %s, the palette finds "%s"', async (language, query, label) => {
+  const app = await openApp({ language });
+  await app.user.keyboard('{Control>}k{/Control}');
+  const palette = await screen.findByRole('dialog');
+  await waitFor(() => expect(within(palette).getByRole('combobox')).toHaveFocus());
+  await app.user.paste(query);
+  await offersFirst(palette, label);
+});
+
 test('the palette opens a panel and switches the language, and Escape closes it', async () => {
   const app = await openApp();
   await offersFirst(await search(app, 'terminal', 'Meta'), /Open Terminal/);

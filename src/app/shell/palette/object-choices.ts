@@ -61,6 +61,8 @@ export function buildChoices(t: Translate<'palette'>, tRail: Translate<'rail'>):
   });
 }
 
+const isControlPlane = (name: string): boolean => store().world.get('machines', name)?.role === 'control-plane';
+
 /** Returns a choice for each fault that's currently possible. */
 export function faultChoices(): Choice[] {
   const all = faultTools().flatMap((tool) =>
@@ -69,7 +71,7 @@ export function faultChoices(): Choice[] {
       group: 'fault',
       label: tool === 'repair' ? repairLabel(action) : actionLabel(action),
       hint: commandText(action),
-      words: ['fault', 'break', tool, action.fault],
+      words: ['fault', 'break', tool, action.fault, ...(isControlPlane(action.target) ? ['control plane'] : [])],
       run: () => runFault(action),
     })),
   );
