@@ -137,7 +137,7 @@ test('on a slow connection, the picture stays until the cluster is there, and a 
 
 test('the control plane in the picture can be dragged away by its header', async () => {
   const { page, picture, start } = await openPicture();
-  await picture.locator('.control-plane__title:visible').dragTo(picture.locator('.service:visible'));
+  await picture.locator('.control-plane__title:visible').dragTo(picture.locator('.users:visible'));
   await start();
   await page.getByRole('group', { name: 'control-plane (powered off)' }).waitFor();
 });
