@@ -2,8 +2,8 @@ import { groupBy } from '../protocol/collections.ts';
 import type { ObjectRecord } from '../protocol/index.ts';
 import type { World } from '../world/world.ts';
 import { keyOf, nameIn, objectsOf } from './objects.ts';
-import { ownerKeyOf } from './owners.ts';
-import { hasFinished, isRunning, nodeNameOf } from './pods.ts';
+import { controllerOf } from './owners.ts';
+import { isRunning, nodeNameOf } from './pods.ts';
 import { templateOf, type PodLike } from './workloads.ts';
 
 /** What a PersistentVolume stands for. */
@@ -13,7 +13,7 @@ export interface Disk {
   readonly volume: string;
   /** The StatefulSet's pod, the workload or the pod that it's for, if it's the only disk of that one. */
   readonly owner: string | undefined;
-  /** The node that holds a local volume. Undefined for a network disk. */
+  /** The node that holds a local volume, or '' if that isn't known. Undefined for a network disk. */
   readonly home: string | undefined;
   /** The nodes that it's attached to, or that mount it if it needs no attachment. */
   readonly nodes: readonly string[];
@@ -65,9 +65,18 @@ export function nodesWithVolume(world: World, name: string, pods: readonly Objec
   return [...new Set(attachments.length > 0 ? attached : pods.filter(isRunning).map(nodeNameOf))];
 }
 
+/** The node that holds a local volume. A host path without node affinity is a directory on whichever node uses it. */
+function homeOf(world: World, volume: ObjectRecord, users: readonly string[]): string | undefined {
+  const { hostPath, storageClassName } = volume.object['spec'];
+  const provisioner = String(world.object(`storageclasses/${storageClassName}`)?.object['provisioner']);
+  const workers = world.machinesByRole.keys('worker');
+  const host = users[0] ?? (workers.length === 1 ? workers[0] : '');
+  return allowedValues(volume, NODE_LABEL)[0] ?? (hostPath || provisioner.endsWith('hostpath') ? host : undefined);
+}
+
 /** The name of what each claim is for. */
 function ownersOf(world: World, pods: readonly ObjectRecord[]): Map<string, string> {
-  const bare = pods.filter((pod) => !ownerKeyOf(pod));
+  const bare = pods.filter((pod) => !controllerOf(pod));
   const workloads = ['deployments', 'statefulsets', 'daemonsets'].flatMap((resource) => objectsOf(world, resource));
   return new Map([
     ...[...bare, ...workloads].flatMap((one) =>
@@ -81,8 +90,8 @@ function ownersOf(world: World, pods: readonly ObjectRecord[]): Map<string, stri
 export function disksOf(world: World): Disk[] {
   const volumes = objectsOf(world, 'persistentvolumes').filter(({ object }) => object['spec']?.claimRef);
   if (volumes.length === 0) return [];
-  const all = world.ownPods.keys('').map((key) => world.object(key)!);
-  const scheduled = all.filter((pod) => nodeNameOf(pod) !== '' && !hasFinished(pod));
+  const all = [...world.ownPods.keys(''), ...world.pendingPods.keys('')].map((key) => world.object(key)!);
+  const scheduled = all.filter((pod) => nodeNameOf(pod) !== '');
   const uses = scheduled.flatMap((pod) => claimsOf(templateOf(pod)).map((claim) => ({ claim, pod })));
   const [users, owners] = [groupBy(uses, ({ claim }) => claim), ownersOf(world, all)];
   const owned = groupBy(owners.values(), (owner) => owner);
@@ -92,12 +101,10 @@ export function disksOf(world: World): Disk[] {
     const claim = world.object(named);
     const key = claim?.object['spec']?.volumeName === metadata.name ? named : volume;
     // An ephemeral volume's claim belongs to its pod.
-    const ephemeral = scheduled.filter((pod) => key === named && keyOf(pod) === ownerKeyOf(claim!));
+    const ephemeral = scheduled.filter((pod) => key === named && pod.object.metadata.uid === controllerOf(claim!)?.uid);
     const pods = [...(users.get(key) ?? []).map(({ pod }) => pod), ...ephemeral];
     const [owner, nodes] = [owners.get(key), nodesWithVolume(world, metadata.name!, pods)];
-    // A hostPath volume without node affinity is a directory on whichever node uses it.
-    const host = spec.hostPath && (nodes[0] ?? pods.map(nodeNameOf)[0] ?? '');
-    const home = allowedValues(record, NODE_LABEL)[0] ?? host;
+    const home = homeOf(world, record, [...nodes, ...pods.map(nodeNameOf)]);
     return {
       key,
       volume,

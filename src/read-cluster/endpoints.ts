@@ -59,7 +59,7 @@ export function endpointsOf(world: World, service: string): Endpoint[] {
   return [...byPod.values()];
 }
 
-export const isUnready = ({ ready, terminating }: Endpoint): boolean => !ready && !terminating;
+const isUnready = ({ ready, terminating }: Endpoint): boolean => !ready && !terminating;
 
 /** The Services that have no ready endpoint or one that can't respond, and after them those with an unready one. */
 export function troubledServices(world: World, services: readonly string[]): string[] {

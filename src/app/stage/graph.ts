@@ -13,6 +13,7 @@ import { wrapperAttributes } from '../kit/gestures/targets.ts';
 import { LazyGridZone, LazyNodeCell } from './large-cluster/cells.tsx';
 import { parseCardId } from './layout/control-plane.ts';
 import type { More, Rect } from '../kit/look/geometry.ts';
+import { textWidth } from '../kit/look/text-width.ts';
 import type { Layout } from './layout/layout.ts';
 import type { CardShape } from './layout/node-card.ts';
 import { NodeCard } from './nodes/NodeCard.tsx';
@@ -103,6 +104,10 @@ export function graphOf(layout: Layout, keys: string): Node[] {
   const { frame, cards, servers, zones, nodes, services, moreServices: more, entries, users, outside } = layout;
   const machines = [...cards].filter(([id]) => parseCardId(id).process === 'control-plane');
   const client = cards.get('kubectl');
+  const longest = Math.max(
+    0,
+    ...[...services.keys()].map((key) => textWidth(layout.serviceLabels.get(key)!, { bold: true })),
+  );
   return [
     ...(client ? [group('kubectl', 'kubectl', client, 'kubectl', actor(KUBECTL))] : []),
     decoration('frame', 'control-plane', frame, { layout, keys, name: servers.length === 1 && servers[0]!.machine }),
@@ -126,7 +131,7 @@ export function graphOf(layout: Layout, keys: string): Node[] {
         rect,
         `Service ${nameIn(key)}`,
         { kind: 'object', key },
-        { label: layout.serviceLabels.get(key) },
+        { label: layout.serviceLabels.get(key), longest },
       ),
     ),
     ...(more

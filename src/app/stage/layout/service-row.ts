@@ -52,6 +52,8 @@ export const BESIDE_SERVICE_NAME = 50;
 export const DISK_WIDTH = { labeled: 178, cylinder: 38, small: 54 };
 /** A called Service gets no wider than this, so that most of the users' Service's wires are straight. */
 const CALLED_WIDTH = 200;
+/** The length of an arrow between two cards. */
+const ARROW = { least: 24, most: 34 };
 /** The distance between two arrows that run under the row. */
 const TRACK = 6;
 
@@ -110,9 +112,12 @@ function arrowsOf(cards: ReadonlyMap<string, Rect>, calls: readonly CallLink[], 
 }
 
 /** The disks at the right end of the row. They are a little higher than it. */
-function layoutDisks({ disks = [], urgentDisks = [], services }: RowInput, row: Rect, needed: number, gap: number) {
-  const room = services.length > 0 ? Math.max(row.width - needed, row.width * 0.3) : row.width;
-  const width = disks.length * (DISK_WIDTH.labeled + gap) <= room ? DISK_WIDTH.labeled : DISK_WIDTH.small;
+function layoutDisks({ disks = [], urgentDisks = [] }: RowInput, row: Rect, needed: number, gap: number) {
+  const spare = row.width - needed;
+  const room = Math.max(spare, row.width * 0.3);
+  // Labels don't take the room of a Service, unless some have no card anyway.
+  const forLabels = disks.length * (DISK_WIDTH.small + gap) <= spare ? spare : room;
+  const width = disks.length * (DISK_WIDTH.labeled + gap) <= forLabels ? DISK_WIDTH.labeled : DISK_WIDTH.small;
   const cells = Math.min(disks.length, Math.max(2, Math.floor(room / (width + gap))));
   const x = rightOf(row) + gap - cells * (width + gap);
   const rectAt = (at: number): Rect => ({ x: x + at * (width + gap), y: row.y, width, height: row.height + gap / 2 });
@@ -129,16 +134,17 @@ function layoutDisks({ disks = [], urgentDisks = [], services }: RowInput, row: 
 export function layoutServiceRow(input: RowInput, row: Rect, gap: number, compact: boolean): ServiceRow {
   const { services, calls = [], failing = [], used = [], prefix = '' } = input;
   const hasArrows = calls.some(({ from, to }) => services.includes(from) && services.includes(to));
-  const between = !hasArrows ? gap : compact ? 24 : 34;
+  const least = hasArrows ? ARROW.least : gap;
   const longest = Math.max(0, ...services.map((key) => textWidth(nameIn(key).replace(prefix, ''))));
-  const pitch = clamp(Math.ceil(longest), 32, compact ? 60 : 96) + BESIDE_SERVICE_NAME + between;
-  const { rest, ...disks } = layoutDisks(input, row, services.length * pitch - between, gap);
-  const fits = services.length <= Math.max(2, (rest.width + between) / pitch);
-  const count = { ...rest, width: compact ? 40 : 128 };
+  const pitch = clamp(Math.ceil(longest), 32, compact ? 60 : 96) + BESIDE_SERVICE_NAME + least;
+  const { rest, ...disks } = layoutDisks(input, row, services.length * pitch - least, gap);
+  const fits = services.length <= Math.max(2, (rest.width + least) / pitch);
+  const count = { ...rest, width: compact ? 40 : 120 };
   const room = { ...rest, width: rest.width - (fits ? 0 : count.width + gap) };
   const { shown, skips } = fits
     ? { shown: services, skips: [] }
-    : wayOf(input, Math.max(2, Math.floor((room.width + between) / pitch)));
+    : wayOf(input, Math.max(2, Math.floor((room.width + least) / pitch)));
+  const between = hasArrows && shown.length * (pitch + 30) <= room.width ? ARROW.most : least;
   const first = room.width - (shown.length - 1) * (CALLED_WIDTH + between);
   const leads = hasArrows && fits && used.includes(shown[0]!) && first > CALLED_WIDTH;
   const rects = splitColumns(

@@ -17,6 +17,7 @@ import { clamp } from '../../kit/look/geometry.ts';
 import { MONO_WIDTH, textWidth } from '../../kit/look/text-width.ts';
 import { nameParts, workloadLabel } from '../../../read-cluster/pod-names.ts';
 import { NamesContext } from '../useNames.ts';
+import { controllerOf } from '../../../read-cluster/owners.ts';
 import { cpuText, queueText } from './pod-load.ts';
 import { detailsOf, fitsIn, statusLines } from './pod-texts.ts';
 import { podHeightFor, type PodSize } from './slots.ts';
@@ -88,12 +89,18 @@ export function PodFace(props: FaceProps) {
   const labels = readLabels(selectors, record.object.metadata.labels);
   // A mark that is only text would repeat the labels.
   const mark = labels.length > 0 && !props.mark?.icon ? undefined : props.mark;
-  return <Face {...props} {...{ width, mark, labels, ownName }} label={labelOf(workload, width - PADDING)} />;
+  // A StatefulSet's pod is known by its whole name, as its disk is.
+  const name =
+    controllerOf(record)?.kind === 'StatefulSet'
+      ? { label: brief, suffix: '', ownName: brief }
+      : { label: labelOf(workload, width - PADDING), suffix, ownName };
+  return <Face {...props} {...{ width, mark, labels }} {...name} />;
 }
 
 interface LabeledProps extends FaceProps {
   /** Its workload's name. */
   readonly label: string;
+  readonly suffix: string;
   /** What replaces `label` if the suffix has no other place. */
   readonly ownName: string | undefined;
   readonly labels: readonly ReadLabel[];
@@ -119,8 +126,7 @@ function Title({
   );
 }
 
-function TileFace({ record, label, ownName, width, mark: given, t }: LabeledProps) {
-  const { suffix } = nameParts(record);
+function TileFace({ record, label, suffix, ownName, width, mark: given, t }: LabeledProps) {
   const view = podStatusOf(record);
   if (ownName && (view.tone === 'bad' || textWidth(label) + PADDING + suffixWidth(suffix) > width)) {
     const free = width - PADDING - textWidth(ownName);
@@ -172,9 +178,8 @@ function useLines(props: LabeledProps, keepsSuffixLine: boolean) {
 
 /** The name and the lines under it. The suffix gets a line that is left, or stands beside the name, or replaces it. */
 function CardFace(props: LabeledProps) {
-  const { podKey, record, ownName, width, height, lost, mark, t } = props;
+  const { podKey, record, suffix, ownName, width, height, lost, mark, t } = props;
   const view = podStatusOf(record);
-  const { suffix } = nameParts(record);
   const bothWidth = textWidth(props.label) + PADDING + suffixWidth(suffix);
   const { room, status, read, hasMarkLine, details, spare } = useLines(props, suffix !== '' && bothWidth > width);
   // The node's own countdown stands for the pods with the usual toleration.

@@ -98,6 +98,8 @@ export function gridFor(places: number, field: Field): Grid {
     // A single column has its wire on the right.
     const room = field.width + gutter - (isWired && columns === 1 ? GUTTER.least : 0);
     const stretched = Math.min(maxWidth, Math.floor(room / columns) - gutter);
+    // A wide node gets a second row instead of one row of pods that are as high as they are wide.
+    const isUpright = columns > 3 && height > 0.7 * stretched && hasLines(one);
     return {
       field,
       level,
@@ -107,7 +109,7 @@ export function gridFor(places: number, field: Field): Grid {
       height,
       gap,
       gutter,
-      rows: stretched < width ? 0 : Math.floor((field.height + gap) / (height + gap)),
+      rows: stretched < width || isUpright ? 0 : Math.floor((field.height + gap) / (height + gap)),
     };
   });
   return grids.slice(field.usual?.level).find(({ columns, rows }) => columns * rows >= places) ?? grids.at(-1)!;

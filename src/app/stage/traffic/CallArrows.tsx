@@ -12,7 +12,7 @@ export function CallArrows({ arrows }: { readonly arrows: readonly Arrow[] }) {
   const { calls } = useContext(TrafficContext);
   const drawn = arrows.map((arrow) => ({
     ...arrow,
-    fails: calls.some(({ from, to, fails }) => fails && from === arrow.from && to === arrow.to),
+    fails: calls.some(({ from, to, fails }) => fails && (arrow.isIndirect || from === arrow.from) && to === arrow.to),
   }));
   // A red arrow is over those that share its track.
   return drawn
@@ -20,8 +20,10 @@ export function CallArrows({ arrows }: { readonly arrows: readonly Arrow[] }) {
     .map(({ from, to, points, isIndirect, fails }) => {
       const [before, end] = [points.at(-2)!, points.at(-1)!];
       const isUpward = before.x === end.x;
-      const cross = isUpward ? before : { x: (before.x + end.x) / 2 - 3, y: end.y };
-      const key = fails ? 'callFails' : isIndirect ? 'reaches' : 'called';
+      const cross = isUpward
+        ? { ...before, x: before.x + 14 * Math.sign(points[0]!.x - end.x) }
+        : { x: (before.x + end.x) / 2 - 3, y: end.y };
+      const key = isIndirect ? 'reaches' : fails ? 'callFails' : 'called';
       const text = t(`service.${key}`, { from: nameIn(from), to: nameIn(to) });
       return (
         <svg

@@ -64,11 +64,14 @@ function useRole(key: string, isShown: boolean): string | undefined {
   return type === 'NodePort' ? t('service.nodePort', { port: ports?.[0]?.nodePort }) : t('service.role', { address });
 }
 
+/** `longest` is the width of the row's longest label, so that its cards agree on what they leave out. */
+type Card = Node<{ readonly width: number; readonly label: string; readonly longest?: number }>;
+
 /** A Service. It isn't a machine: its rules are on every node. */
 export const ServiceNode = memo(function ServiceNode({
   id: key,
-  data: { width, label },
-}: NodeProps<Node<{ readonly width: number; readonly label: string }>>) {
+  data: { width, label, longest = 0 },
+}: NodeProps<Card>) {
   const { t } = useTexts('stage');
   const { world } = useAppStore();
   const [selected, highlighted] = [useSelected(key), useIsHighlighted(key)];
@@ -88,7 +91,7 @@ export const ServiceNode = memo(function ServiceNode({
     .map(({ from }) => t('service.callFails', { from: nameIn(from), to: nameIn(key) }));
   const { namespace } = splitObjectKey(key);
   const name = width >= 400 && namespace !== 'default' && !label.includes('.') ? `${label}.${namespace}` : label;
-  const free = width - PADDING - textWidth(name, { bold: true });
+  const free = width - PADDING - Math.max(longest, textWidth(name, { bold: true }));
   // The word goes first, and then the icon.
   const [hasKind, hasIcon] = [KIND_WIDTH + ICON_WIDTH, ICON_WIDTH].map((needed) => free >= needed + ENDPOINTS_WIDTH);
   const room = free - (hasKind ? KIND_WIDTH : 0) - (hasIcon ? ICON_WIDTH : 0);
@@ -96,6 +99,8 @@ export const ServiceNode = memo(function ServiceNode({
   // It doesn't say that the others respond: a wrong port or a policy can stop their requests too.
   const silent = dead > 0 ? t('service.dead', { count: dead }) : '';
   const hasCount = width >= WITH_COUNT && ready.length > 0;
+  const missing = textWidth(counted, { bold: true }) <= room ? counted : '✕';
+  const empty = !record ? missing : width >= WITH_COUNT ? listed : t('service.none');
   const status = isAlias ? role : record ? [listed, silent].filter(Boolean).join(', ') : counted;
   return (
     <div
@@ -137,7 +142,7 @@ export const ServiceNode = memo(function ServiceNode({
         ) : isAlias ? (
           'CNAME'
         ) : (
-          <b>{!record ? counted : width >= WITH_COUNT ? listed : t('service.none')}</b>
+          <b>{empty}</b>
         )}
       </span>
     </div>

@@ -32,10 +32,11 @@ export interface RequestPath {
 /** The distance between a node and a line that runs along its bottom edge, in pixels. */
 const UNDER_NODE = 3;
 
-/** A disk's wires all end at the top of its cylinder. */
+/** A disk's wires end near the middle of its cylinder's top. */
 function inletOf(disk: Rect | undefined): Rect | undefined {
   const cylinder = disk && disk.width > DISK_WIDTH.small ? DISK_WIDTH.cylinder : DISK_WIDTH.small;
-  return disk && { ...disk, x: rightOf(disk) - cylinder / 2 - INSET, y: disk.y + 1, width: 2 * INSET };
+  const reach = INSET + 9;
+  return disk && { ...disk, x: rightOf(disk) - cylinder / 2 - reach, y: disk.y + 1, width: 2 * reach };
 }
 
 /** Finds the path of each backend whose pod has reported its port. */

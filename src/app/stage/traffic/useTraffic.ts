@@ -4,6 +4,7 @@ import { useShallow } from 'zustand/react/shallow';
 import { troubledServices } from '../../../read-cluster/endpoints.ts';
 import { componentsAt } from '../../kit/components/index.ts';
 import { isTaught, useStageValue } from '../../kit/steps/useShownAction.ts';
+import { waysFrom } from '../../kit/traffic/call-order.ts';
 import { rulesFor, useEntries } from '../../kit/traffic/entries.ts';
 import { refersTo, useAppStore } from '../../state/index.ts';
 import { streamsIn } from '../../state/queries/traffic.ts';
@@ -38,12 +39,15 @@ function useRow({ calls: { calls, entrances, quiet }, disks }: DrawnApp, detaile
     key === selected || shown.some((name) => name.includes('/') && refersTo(name, key));
   const left = isLesson && !detailed && !quiet.some(isNamed) ? quiet : [];
   const missing = calls.flatMap(({ to, fails }) => (world.object(to) || (isLesson && !fails) ? [] : to));
-  const all = [...new Set([...existing, ...missing])].filter(
-    (key) => !SYSTEM_SERVICE.test(key) && world.filter.shows(key) && !isHidden(key) && !left.includes(key),
-  );
+  const all = [...new Set([...existing, ...missing])]
+    .sort()
+    .filter((key) => !SYSTEM_SERVICE.test(key) && world.filter.shows(key) && !isHidden(key) && !left.includes(key));
   const services = inCallOrder(all, calls, entrances);
   const crowded = services.length > ALWAYS_SHOWN ? services : [];
-  const callees = crowded.filter((key) => calls.some(({ to, fails }) => fails && to === key));
+  const nearestFirst = [...waysFrom(entrances, calls).keys(), ...crowded];
+  const callees = nearestFirst.filter(
+    (key) => crowded.includes(key!) && calls.some(({ to, fails }) => fails && to === key),
+  );
   const outside = disks.filter(({ home }) => home === undefined);
   const urgentDisks = [...outside.filter(({ key }) => isNamed(key)), ...outside.filter(({ isStuck }) => isStuck)];
   const json = JSON.stringify({
