@@ -58,6 +58,8 @@ test("a control plane that isn't a Node has no status", async () => {
   await app.command({ type: 'play' });
   await app.command({ type: 'kubectl', line: 'delete node control-plane' });
   await waitFor(() => expect(header()).toHaveTextContent(/on a machine of its own$/));
+  await app.user.click(header());
+  await shows("This machine isn't registered as a Node");
 });
 
 test("CoreDNS's pods are on the control plane only while name lookups fail", async () => {

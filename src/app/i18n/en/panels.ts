@@ -33,6 +33,7 @@ export const panels = {
     gone: "This object doesn't exist at the selected time.",
     deleted: 'This object is gone: it no longer exists in the cluster.',
     deletedPod: 'This pod is gone: it no longer exists in the cluster.',
+    noNode: "This machine isn't registered as a Node, so kubectl doesn't list it.",
     goneHint: 'Drag the timeline to a time when it existed.',
     close: 'Close the inspector',
     open: 'Inspect {{name}}',

@@ -36,6 +36,7 @@ export const panels: Translation<typeof english> = {
     gone: '선택한 시점에는 이 오브젝트가 없습니다.',
     deleted: '이 오브젝트는 삭제되어 더 이상 클러스터에 없습니다.',
     deletedPod: '이 파드는 삭제되어 더 이상 클러스터에 없습니다.',
+    noNode: '이 머신은 노드로 등록되어 있지 않으므로 kubectl에 표시되지 않습니다.',
     goneHint: '오브젝트가 있던 시점으로 타임라인을 드래그하세요.',
     close: '인스펙터 닫기',
     open: '{{name}} 살펴보기',

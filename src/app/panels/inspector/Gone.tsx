@@ -1,5 +1,6 @@
 import { useStore } from 'zustand';
 import { useTexts } from '../../i18n/index.ts';
+import { machineOf } from '../../kit/gestures/actions.ts';
 import { isPast, store, type Target } from '../../state/index.ts';
 import { largeClusterFacts } from './facts/large-cluster.ts';
 
@@ -15,15 +16,16 @@ export function useIsGone({ kind, key }: Target): boolean {
   return kind === 'object' && !hasRecord && !mayExist;
 }
 
-/** Says that an object is gone. In the past, it may also not have been created yet. */
+/** Says that an object is gone. In the past, it may also not have been created yet. A machine needs no Node. */
 export function Gone({ objectKey }: { readonly objectKey: string }) {
   const { t } = useTexts('panels');
   const past = useStore(store().playback, isPast);
-  const key = past ? 'gone' : objectKey.startsWith('pods/') ? 'deletedPod' : 'deleted';
+  const isMachine = machineOf({ kind: 'object', key: objectKey }) !== undefined;
+  const key = isMachine ? 'noNode' : past ? 'gone' : objectKey.startsWith('pods/') ? 'deletedPod' : 'deleted';
   return (
     <div className="explain" role="status">
       <p className="card--well explain__now tone--done">{t(`inspector.${key}`)}</p>
-      <p className="soft">{t('inspector.goneHint')}</p>
+      {!isMachine && <p className="soft">{t('inspector.goneHint')}</p>}
     </div>
   );
 }

@@ -11,7 +11,6 @@ import { classNames } from '../../ui/class-names.ts';
 import type { Layout } from '../layout/layout.ts';
 import { usePlayedCards } from '../played-cards.ts';
 import { DnsPods, useDnsFailure } from './DnsPods.tsx';
-import { Grip } from './Grip.tsx';
 import { MachineHeader } from './MachineCard.tsx';
 import { useIsHighlighted, useIsOff, useSelected } from './useActor.ts';
 
@@ -72,7 +71,6 @@ export function ControlPlaneHeader({ layout, keys, onToggle }: ControlPlaneHeade
         {button}
         {hasDns ? <DnsPods machine={name} width={room} /> : <span className="node-card__next">{note}</span>}
       </MachineHeader>
-      {!off && <Grip hint="pull" />}
     </div>
   );
 }

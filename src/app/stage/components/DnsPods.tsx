@@ -40,7 +40,7 @@ export function DnsPods({ machine, width }: { readonly machine: string; readonly
   const hasNames = keys.length * (POD.width + POD.gap) <= width;
   const pod = { size: hasNames ? 'tile' : 'dot', width: hasNames ? POD.width : POD.least, height: POD.height } as const;
   const podsWidth = keys.length * (pod.width + POD.gap);
-  const note = hasNames ? t('machine.noDns') : 'DNS';
+  const note = !hasNames ? 'DNS' : lost ? t('machine.noDns') : '';
   return (
     <div className="dns-pods">
       <div className="pod-field" style={{ width: podsWidth, height: pod.height }}>
