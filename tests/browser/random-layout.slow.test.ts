@@ -4,11 +4,26 @@ import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { randomNumbers } from '../play/random-numbers.ts';
 import { Kubeglass } from './page.ts';
-import { entryOf, isFreePlay, nextStep, SIZES, stateOf, waitForCluster, type Pick, type Step } from './play/steps.ts';
+import { command } from './steps.ts';
+import { appOf } from './play/apps.ts';
+import {
+  act,
+  entryOf,
+  isFreePlay,
+  nextStep,
+  SIZES,
+  stateOf,
+  wait,
+  waitForCluster,
+  type Pick,
+  type Step,
+} from './play/steps.ts';
 import { survey, type Survey } from './play/survey.ts';
 
 const STEPS = 30;
 const SEEDS = Array.from({ length: 20 }, (_, index) => index + 1);
+/** The number of tiers of each generated app, with its seed. */
+const APPS = Array.from({ length: 12 }, (_, index) => [(index % 6) + 1, 21 + index] as const);
 const PICTURES = 'tests/browser/artifacts/random-layout';
 
 let kubeglass: Kubeglass;
@@ -48,10 +63,10 @@ function navigationFaults({ kind, line }: Step, before: Whereabouts, after: Wher
   ].filter((fault) => fault !== false);
 }
 
-async function open(seed: number) {
+async function open(seed: number, hash = '') {
   const size = SIZES[seed % SIZES.length]!;
   const touch = size.width < 900;
-  const visit = await kubeglass.open({ size, touch, first: true, language: seed % 5 < 2 ? 'ko' : 'en' }, '');
+  const visit = await kubeglass.open({ size, touch, first: true, language: seed % 5 < 2 ? 'ko' : 'en' }, hash);
   if (seed % 7 === 0 || seed % 7 === 3) {
     const devtools = await visit.context.newCDPSession(visit.page);
     await devtools.send('Emulation.setCPUThrottlingRate', { rate: 4 });
@@ -61,34 +76,65 @@ async function open(seed: number) {
   return { ...visit, touch };
 }
 
+async function pickerOf(seed: number): Promise<Pick> {
+  const random = await randomNumbers(seed);
+  return (all) => all[Math.floor(random() * all.length)]!;
+}
+
+/** Takes the `first` steps, and then random ones until there are `total`. */
+async function play(
+  visit: Awaited<ReturnType<typeof open>>,
+  seed: number,
+  pick: Pick,
+  total: number,
+  first: readonly Step[] = [],
+) {
+  const { page, complaints, touch } = visit;
+  const lines: string[] = [];
+  let { controls } = await settledSurvey(page);
+  for (let count = 0; count < total; count++) {
+    const step = first[count] ?? (await nextStep(page, controls, pick, touch));
+    const before = await whereabouts(page);
+    lines.push(step.line);
+    const errors: string[] = [];
+    await step.run().catch((error: Error) => errors.push(error.message));
+    const found = await settledSurvey(page);
+    const faults = [
+      ...errors,
+      ...found.faults,
+      ...navigationFaults(step, before, await whereabouts(page)),
+      ...complaints,
+    ];
+    if (faults.length > 0) {
+      mkdirSync(PICTURES, { recursive: true });
+      await page.screenshot({ path: `${PICTURES}/${seed}.png` });
+    }
+    expect(faults, `${PICTURES}/${seed}.png shows the page after:\n${lines.join('\n')}\n`).toEqual([]);
+    controls = found.controls;
+  }
+}
+
 test.each(SEEDS)(
   'no control is covered, nothing overflows, and the view changes only on request (seed %i)',
-  async (seed) => {
-    const { page, complaints, touch } = await open(seed);
-    const random = await randomNumbers(seed);
-    const pick: Pick = (all) => all[Math.floor(random() * all.length)]!;
-    const lines: string[] = [];
-    let { controls } = await settledSurvey(page);
-    for (let count = 0; count < STEPS; count++) {
-      const step = await nextStep(page, controls, pick, touch);
-      const before = await whereabouts(page);
-      lines.push(step.line);
-      const errors: string[] = [];
-      await step.run().catch((error: Error) => errors.push(error.message));
-      const found = await settledSurvey(page);
-      const faults = [
-        ...errors,
-        ...found.faults,
-        ...navigationFaults(step, before, await whereabouts(page)),
-        ...complaints,
-      ];
-      if (faults.length > 0) {
-        mkdirSync(PICTURES, { recursive: true });
-        await page.screenshot({ path: `${PICTURES}/${seed}.png` });
-      }
-      expect(faults, `${PICTURES}/${seed}.png shows the page after:\n${lines.join('\n')}\n`).toEqual([]);
-      controls = found.controls;
-    }
+  async (seed) => play(await open(seed), seed, await pickerOf(seed), STEPS),
+  300_000,
+);
+
+test.each(APPS)(
+  'the same holds for an app of %i tiers, healthy and with a dead node (seed %i)',
+  async (tiers, seed) => {
+    const [visit, pick] = [await open(seed, '#start=three@1.37'), await pickerOf(seed)];
+    const { page } = visit;
+    const { names, commands } = appOf(tiers, pick);
+    await wait(page, 30).run();
+    for (const one of commands) await command(page, one);
+    await wait(page, 90).run();
+    const counted = Number(/\d+/.exec((await page.locator('.more-services').allTextContents()).join())?.[0] ?? 0);
+    expect((await page.locator('.service').count()) + counted).toBe(names.length);
+    const traffic = { type: 'traffic', service: 'shop', requestsPerSecond: 10 };
+    const fault = { type: 'fault', fault: 'power-off', target: pick(['node-1', 'node-2', 'node-3']) };
+    const first = [act(page, traffic), wait(page, 10), act(page, fault), wait(page, 60), wait(page, 330)];
+    await play(visit, seed, pick, STEPS / 2, first);
   },
   300_000,
 );

@@ -66,14 +66,14 @@ function click(page: Page, controls: readonly Control[], pick: Pick, hasTouch: b
   return { line: `click ${name}`, kind: 'request', run };
 }
 
-function act(page: Page, what: object): Step {
+export function act(page: Page, what: object): Step {
   // A command may wait for a component that is down, so it isn't awaited.
   const run = async () => void command(page, what).catch(() => undefined);
   return { line: `command ${JSON.stringify(what)}`, kind: 'other', run };
 }
 
 /** Runs the clock ahead, and then as before. */
-function wait(page: Page, seconds: number): Step {
+export function wait(page: Page, seconds: number): Step {
   const run = async () => {
     const { nowMs, seed, branch } = await stateOf(page);
     const toMs = Math.ceil(nowMs) + seconds * 1_000;

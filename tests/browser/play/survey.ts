@@ -93,7 +93,9 @@ export function survey(): Survey {
   }
   const { scrollWidth, scrollHeight } = document.documentElement;
   if (scrollWidth > innerWidth + 1 || scrollHeight > innerHeight + 1) faults.push('the page overflows the window');
-  for (const box of document.querySelectorAll('.guide__body, .rail__panel, .inspector, [role=dialog], .notice'))
+  for (const box of document.querySelectorAll(
+    '.guide__body, .rail__panel, .inspector, [role=dialog], .notice, .service, .disk',
+  ))
     if (box.scrollWidth > box.clientWidth + 2) faults.push(`${nameOf(box)} overflows to the side`);
   const body = layer.querySelector('.shell--phone .guide__body');
   const [texts, range] = [document.createTreeWalker(body ?? new Text(), NodeFilter.SHOW_TEXT), document.createRange()];

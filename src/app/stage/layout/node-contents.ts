@@ -24,6 +24,8 @@ export interface NodeContents extends Readonly<Partial<Record<'status' | 'hint' 
 const LINE = 20;
 const DAEMON_WIDTH = 74;
 const HINT_WIDTH = 76;
+/** On a wider node, a failure's status leaves the way free for a disk's wire. */
+const MAX_STATUS_WIDTH = 244;
 /** A footer of this width has room for Really and Believed in one line. */
 const WIDE = 200;
 
@@ -63,7 +65,8 @@ function withFooter(card: CardShape, { status, isOff, hint, podsHeight }: NodeNe
     const line = { ...tall.footer, y: bottomOf(tall.footer) - height, height };
     if (pods.width >= WIDE) return { pods: { ...pods, height: line.y - pods.y - 2 }, status: line };
   }
-  if (status) return { pods: tall.pods, status: tall.footer };
+  if (status)
+    return { pods: tall.pods, status: { ...tall.footer, width: Math.min(tall.footer.width, MAX_STATUS_WIDTH) } };
   const width = card.isRow ? tall.footer.width : Math.min(HINT_WIDTH, tall.footer.width);
   const rect = { ...tall.footer, x: rightOf(tall.footer) - width, width };
   return { pods: tall.pods, hint: rect };
