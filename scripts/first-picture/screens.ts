@@ -19,6 +19,8 @@ export interface Screen {
 }
 
 const { phone, narrow, medium, short } = breakpoints;
+/** From this height, a phone's stage has a row for the Services above the users. */
+const TALL = '(min-height: 720px)';
 
 /** The most common come first, because a browser paints its own as soon as it has parsed that far. */
 export const screens: readonly Screen[] = [
@@ -33,12 +35,21 @@ export const screens: readonly Screen[] = [
   },
   {
     name: 'phone',
-    media: phone,
+    media: `${phone} and (not ${TALL})`,
     window: { width: 390, height: 664 },
     stage: { width: 390, height: 368 },
     widths: [345, 510, 15],
-    heights: [353, 625, 8],
-    fits: '(345px <= width <= 510px) and (height >= 352.5px)',
+    heights: [353, 403, 5],
+    fits: '(345px <= width <= 510px) and (352.5px <= height < 404px)',
+  },
+  {
+    name: 'tall-phone',
+    media: `${phone} and ${TALL}`,
+    window: { width: 390, height: 780 },
+    stage: { width: 390, height: 464 },
+    widths: [345, 510, 15],
+    heights: [404, 628, 8],
+    fits: '(345px <= width <= 510px) and (height >= 404px)',
   },
   {
     name: 'small-window',

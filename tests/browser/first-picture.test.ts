@@ -35,6 +35,9 @@ test.each([
   [1440, 900, 'ko', 'dark'],
   [1024, 700, 'en', 'dark'],
   [820, 1100, 'en', 'light'],
+  [390, 844, 'en', 'light'],
+  [390, 720, 'ko', 'dark'],
+  [390, 719, 'en', 'light'],
   [390, 664, 'ko', 'light'],
   [360, 640, 'en', 'light'],
 ] as const)('at %i×%i (%s, %s), nothing jumps when the page takes over', async (width, height, language, theme) => {
@@ -49,7 +52,8 @@ test.each([
   const [drawn, looked] = [await edgesIn(page, '#first-picture'), await look()];
   await start();
   const live = await edgesIn(page, '#root');
-  expect([drawn.length, live.length]).toEqual([4 * 17, 4 * 17]);
+  // A low phone only counts the cart's Service.
+  expect([drawn.length, live.length]).toEqual(Array(2).fill(4 * (width < 600 && height < 720 ? 17 : 18)));
   expect(Math.max(...live.map((edge, index) => Math.abs(edge - drawn[index]!)))).toBeLessThan(3);
   expect(await look()).toEqual(looked);
   expect(complaints).toEqual([]);
@@ -129,7 +133,7 @@ test('on a slow connection, the picture stays until the cluster is there, and a 
   const { page } = await kubeglass.open({ first: true, before }, '');
   await page.locator('#root .shell').waitFor({ state: 'attached' });
   const node = page.locator('#first-picture .node-card__header:visible', { hasText: 'node-3' });
-  await node.dragTo(page.locator('#first-picture .service:visible'));
+  await node.dragTo(page.locator('#first-picture .service:visible').first());
   await page.locator('#first-picture [data-sent]').waitFor();
   arrive();
   await page.getByRole('group', { name: 'node-3 (powered off)' }).waitFor();

@@ -101,6 +101,9 @@ export const MAX_FITTED_NODES = 12;
 /** The number of cards with pod names that fit side by side on a phone. */
 const PHONE_COLUMNS = 3;
 
+/** A phone's stage of less height has no room for a row of Services, the users' row and whole control plane cards. */
+const LOW_PHONE = 371;
+
 /** The height of a row whose pods have two lines. */
 const ROOMY_ROW = NODE_ROW.twoLines + 2;
 
@@ -162,7 +165,7 @@ function* levelsOf(input: LayoutInput, folded: boolean): Generator<Level> {
 function arrange(given: LayoutInput, { folded, hasFewServices = false, spacing, ...level }: Level): Layout {
   const hasBand = given.hasCloud === true && folded && !(given.fold === 'folded' && given.subject);
   const space = given.hasCloud ? cloudSpace(given.size, hasBand) : NO_CLOUD;
-  const input = { ...given, hasFewServices, cloudSpace: space };
+  const input = { ...given, hasFewServices: hasFewServices || given.size.height < LOW_PHONE, cloudSpace: space };
   const { width, height } = input.size;
   const compact = isCompact(input.size);
   const tight = isTight(input.size);

@@ -4,7 +4,7 @@ import { serviceLabels } from './names.ts';
 import { BESIDE_SERVICE_NAME, layoutServiceRow, type RowInput, type ServiceRow } from './service-row.ts';
 
 export interface TrafficInput extends RowInput {
-  /** Whether height is so short that a phone leaves out the quiet Services, if the users then fit beside the rest. */
+  /** Whether height is so short that a phone only counts the quiet Services, if the users then fit beside the rest. */
   readonly hasFewServices?: boolean;
   /** Ingresses, Gateways and load balancers, with the Service that each leads to first. Only one row is shown. */
   readonly entries?: readonly { readonly key: string; readonly service: string }[];
@@ -58,11 +58,9 @@ function layoutRows(input: TrafficInput, width: number, top: number, compact: bo
   };
   const hasUsers = input.users || input.expectsUsers;
   const { cloudSpace: space = NO_CLOUD } = input;
-  const few = {
-    ...input,
-    services: input.services.filter((key) => !input.hasFewServices || !input.quiet?.includes(key)),
-  };
-  if (compact && hasUsers && fitsSingleRow(few, width)) return singleRow(few, nextRow(serviceHeight), gap);
+  const quiet = input.services.filter((key) => input.hasFewServices && input.quiet?.includes(key));
+  const few = { ...input, services: input.services.filter((key) => !quiet.includes(key)) };
+  if (compact && hasUsers && fitsSingleRow(few, width)) return singleRow(few, quiet, nextRow(serviceHeight), gap);
   const row = insideCloud({ x: 0, y, width, height: serviceHeight }, compact ? { ...space, side: 0 } : space);
   const cards = layoutServiceRow({ ...input, services: aboveBypass(input) }, row, gap, compact);
   const lowest = Math.max(...cards.arrows.flatMap(({ points }) => points.map((point) => point.y - 4)), bottomOf(row));
@@ -134,21 +132,29 @@ const aboveBypass = ({ services, direct = '', entries = [], calls = [] }: Traffi
 
 /** The narrowest row with room for two Services and the users. */
 const TWO_SERVICES_ROW = 440;
+const COUNT_WIDTH = 26;
 
 /** One Service fits beside its users. If height is short, so does a second one that they don't call. */
 function fitsSingleRow(input: TrafficInput, width: number): boolean {
-  const { services, used = [], outside, entries, hasCloud, hasFewServices, disks } = input;
+  const { services, used = [], outside, entries, hasCloud, hasFewServices, disks, calls } = input;
   if (hasCloud || outside.length > 0 || entries?.length || disks?.length) return false;
-  return services.length <= (hasFewServices && used.length <= 1 && width >= TWO_SERVICES_ROW ? 2 : 1);
+  return services.length <= (hasFewServices && !calls?.length && used.length <= 1 && width >= TWO_SERVICES_ROW ? 2 : 1);
 }
 
-/** On a phone, the Services and the users share a row. The Service that they call is next to them. */
-function singleRow({ services, users, used = [] }: TrafficInput, row: Rect, gap: number): Rows {
-  const columns = splitColumns(row, services.length > 1 ? [2, 2, 3] : [2, 3], gap);
+/** On a phone, the Services and the users share a row. The Service that they call is next to them, after a count. */
+function singleRow(
+  { services, users, used = [] }: TrafficInput,
+  quiet: readonly string[],
+  row: Rect,
+  gap: number,
+): Rows {
+  const x = quiet.length > 0 ? COUNT_WIDTH : 0;
+  const columns = splitColumns({ ...row, x, width: row.width - x }, services.length > 1 ? [2, 2, 3] : [2, 3], gap);
   const ordered = services.toSorted((a, b) => Number(used.includes(a)) - Number(used.includes(b)));
   return {
     services: new Map(ordered.map((key, index) => [key, columns[index]!])),
     ...(users && { users: columns.at(-1)! }),
+    ...(x > 0 && { moreServices: { rect: { ...row, width: x }, keys: quiet, failing: 0 } }),
     arrows: [],
     disks: new Map(),
     entries: new Map(),

@@ -43,7 +43,7 @@ function headerOf(actor: string, { folded, cloud, nodes }: Layout, world: World)
     return folded && !cloud?.clients.some(({ id }) => id === component) ? FOLDED_BAR : actor;
   const pod = machine === 'pods' && world.object(actor);
   const node = pod ? nodeNameOf(pod) : machine === 'nodes' ? component : machine;
-  const hasBar = !folded && world.get('machines', node)?.role === 'control-plane';
+  const hasBar = !folded && component !== 'kube-proxy' && world.get('machines', node)?.role === 'control-plane';
   return nodes.has(node) || hasBar ? `nodes/${node}` : undefined;
 }
 

@@ -23,9 +23,8 @@ export function drawDisk(context: Painter, disk: DiskFacts, box: Rect, prefix: s
   const name = `PersistentVolumeClaim ${disk.name}`;
   sheet.thing({ ...box, name, description: describeDisk(context, disk), target: objectTarget(disk.key) }, () => {
     sheet.shape('disk', box, { fill: isBad ? 'bad-soft' : 'card', stroke, dashed: disk.phase !== 'Bound' });
-    const label = disk.name.replace(prefix, '');
-    // Only a part of a name wouldn't say what it is.
-    if (box.width < 60) return;
+    const label = box.width < 60 ? disk.size : disk.name.replace(prefix, '');
+    if (box.width < 36) return;
     const at = { x: box.x + box.width / 2, y: box.y + 20, align: 'center', maxWidth: box.width - 10 } as const;
     sheet.text(label, { ...at, size: 12, mono: true });
   });
