@@ -1,6 +1,6 @@
 import { ReactFlow, ReactFlowProvider, useViewportStore } from '@xyflow/react';
 import '@xyflow/react/dist/base.css';
-import { useMemo, useRef, useState, type DOMAttributes, type PointerEvent } from 'react';
+import { memo, useMemo, useRef, useState, type DOMAttributes, type PointerEvent } from 'react';
 import { createPortal } from 'react-dom';
 import { useStore } from 'zustand';
 import { useTexts } from '../i18n/index.ts';
@@ -166,7 +166,7 @@ function SizedStage({ bar, ...props }: SizedProps & Pick<ClusterViewProps, 'bar'
   );
 }
 
-function Graph({ routes, viewport, watching, trayPlace }: SizedProps & { readonly routes: Routes }) {
+const Graph = memo(function Graph({ routes, viewport, watching, trayPlace }: SizedProps & { readonly routes: Routes }) {
   useUnmeasuredNodes();
   const { layout } = routes;
   const keys = useTexts('stage').t(useStore(store().playback, voidsStorm('restore')) ? 'nodeKeysInStorm' : 'nodeKeys');
@@ -230,7 +230,7 @@ function Graph({ routes, viewport, watching, trayPlace }: SizedProps & { readonl
       </div>
     </InteractionsContext>
   );
-}
+});
 
 function trayOffer(nodes: DraggedNodes | null, part: DraggedPart | null): TrayOffer | undefined {
   if (nodes) return { hint: nodes.over ? 'powersOff' : 'node', over: nodes.over };

@@ -34,8 +34,8 @@ export function StageContexts({ layout, app: { calls, disks }, children }: Stage
   const [ports] = useState(createPodPorts);
   const shared = useSharedGrid(layout);
   const traffic = useMemo(
-    () => ({ backends, entries, ports, calls: calls.calls, disks }),
-    [backends, entries, ports, calls, disks],
+    () => ({ ...calls, backends, entries, ports, disks }),
+    [calls, backends, entries, ports, disks],
   );
   return (
     <ColorsContext value={colors}>

@@ -3,7 +3,7 @@ import { useStore } from 'zustand';
 import { MAX_DETAILED_NODES } from '../../protocol/index.ts';
 import { componentsAt } from '../kit/components/index.ts';
 import { listedPods, useAppStore, useConcealed } from '../state/index.ts';
-import { isDnsPod, useDnsFailure } from './components/DnsPods.tsx';
+import { isDnsPod } from './components/DnsPods.tsx';
 import { leadsIn } from '../../read-cluster/outage.ts';
 import { isExternalEtcd, type ControlPlaneInput } from './layout/control-plane.ts';
 import { layoutStage, type Fold, type LayoutInput } from './layout/layout.ts';
@@ -26,7 +26,7 @@ export function useLayout(
 ): Routes | undefined {
   const { world, highlight, playback } = useAppStore();
   const names = useStore(world.machinesByRole.cell('worker'));
-  const controlPlane = useControlPlane();
+  const controlPlane = useControlPlane(app.calls.lacksDns);
   const traffic = useTraffic(app, controlPlane.detailed);
   const namesZones = useStore(highlight, ({ shown }) => shown.some((name) => /^zone\b/.test(name)));
   const [first = '', second] = controlPlane.controlPlanes;
@@ -85,7 +85,7 @@ export function useLayout(
   );
 }
 
-function useControlPlane(): ControlPlaneInput & Pick<LayoutInput, 'played'> {
+function useControlPlane(hasDns: boolean): ControlPlaneInput & Pick<LayoutInput, 'played'> {
   const played = usePlayedCards();
   const opened = useOpenedCard();
   const { world, settings, playback } = useAppStore();
@@ -94,7 +94,6 @@ function useControlPlane(): ControlPlaneInput & Pick<LayoutInput, 'played'> {
   const etcd = useStore(world.machinesByRole.cell('etcd'));
   const processes = useStore(world.actorsByMachine.cell(first));
   const detailed = useStore(settings, ({ instruments }) => instruments);
-  const hasDns = useDnsFailure(controlPlanes.length > 1);
   const leader = useStore(playback, () =>
     controlPlanes.length > 1
       ? controlPlanes.findIndex((name) => leadsIn(world.get('actors', `${name}/kube-scheduler`)))

@@ -1,5 +1,5 @@
 import { ChevronDown, ChevronRight } from 'lucide-react';
-import type { MouseEvent } from 'react';
+import { useContext, type MouseEvent } from 'react';
 import { useStore } from 'zustand';
 import { isWorker } from '../../../protocol/records/records.ts';
 import { useTexts } from '../../i18n/index.ts';
@@ -10,7 +10,8 @@ import { useAppStore, useConcealed } from '../../state/index.ts';
 import { classNames } from '../../ui/class-names.ts';
 import type { Layout } from '../layout/layout.ts';
 import { usePlayedCards } from '../played-cards.ts';
-import { DnsPods, useDnsFailure } from './DnsPods.tsx';
+import { TrafficContext } from '../traffic/backends.ts';
+import { DnsPods } from './DnsPods.tsx';
 import { MachineHeader } from './MachineCard.tsx';
 import { useIsHighlighted, useIsOff, useSelected } from './useActor.ts';
 
@@ -37,7 +38,7 @@ export function ControlPlaneHeader({ layout, keys, onToggle }: ControlPlaneHeade
   const isStatic = useStore(world.cell('objects', `pods/kube-system/kube-apiserver-${name}`), Boolean);
   const [off, isConcealed] = [useIsOff(name), useConcealed()];
   const [isSelected, isNamed] = [useSelected(`nodes/${name}`), useIsHighlighted(`nodes/${name}`)];
-  const hasDns = useDnsFailure(isMachine && !hasCard && !folded);
+  const hasDns = useContext(TrafficContext).lacksDns && !hasCard && !folded;
   const Chevron = folded ? ChevronRight : ChevronDown;
   const button = (
     <button

@@ -56,22 +56,20 @@ export const NodeCard = memo(function NodeCard({ data }: NodeProps<WorkerNode>) 
   const { header, daemons } = nodeRegions(shape);
   const runtime = machine?.runtime ?? 'containerd';
   const named = useNamedDaemons(name, daemons ? [] : ['kubelet', runtime, 'kube-proxy']);
-  const marks = useMarks(view, width);
-  const disks = useContext(TrafficContext).disks.filter(({ home }) => home === name);
-  const hasMarks = marks.length + disks.length > 0;
+  const marks = useMarks(name, view, width);
   const contents = nodeContents(shape, {
     status: failure !== undefined,
     isOff: off,
     hint: hinted,
     meters: useContext(LayersContext).meters === true || view.gpus > 0,
-    marks:
-      named.length + disks.length > 0 || marks.some(({ isStatus }) => !isStatus) ? 'needed' : hasMarks && 'optional',
+    marks: named.length > 0 || marks.some(({ isStatus }) => !isStatus) ? 'needed' : marks.length > 0 && 'optional',
     daemon: named.length === 1,
     podsHeight: usePodsHeight(name),
   });
   const { pods } = contents;
   // A node without power runs no daemons, so its taints can have their place.
-  const marksRect = contents.marks ?? (off && hasMarks && contents.status?.y !== daemons?.y ? daemons : undefined);
+  const marksRect =
+    contents.marks ?? (off && marks.length > 0 && contents.status?.y !== daemons?.y ? daemons : undefined);
   // While a node boots, nothing runs on it yet.
   const podsLost = off || (reported && breakageOf(world, name) === 'restarted') ? 'dead' : lost && 'unreachable';
   const exit = useMemo(
@@ -106,7 +104,7 @@ export const NodeCard = memo(function NodeCard({ data }: NodeProps<WorkerNode>) 
           ))}
         </div>
       )}
-      {named.length === 0 && marksRect && <Marks marks={marks} disks={disks} rect={marksRect} />}
+      {named.length === 0 && marksRect && <Marks marks={marks} rect={marksRect} />}
       <NodeFooter name={name} failure={failure} contents={contents} />
       {!isRow && !off && <Grip hint="pull" />}
     </div>
@@ -123,6 +121,8 @@ interface Mark {
   readonly text: string;
   readonly title: string;
   readonly isStatus?: boolean;
+  /** A local volume, which stays inside its node. */
+  readonly disk?: DrawnDisk;
 }
 
 /** The taints that only repeat a node's status, which free play leaves out. Of their two effects, the card names the one that evicts. */
@@ -141,32 +141,26 @@ const marksOf = ({ cordoned, pressures, taints }: NodeHealth, repeatsStatus: boo
     })),
 ];
 
-function useMarks(view: NodeHealth, width: number): readonly Mark[] {
+function useMarks(name: string, view: NodeHealth, width: number): readonly Mark[] {
   const isPlayed = usePlayedCards() !== undefined;
   const repeatsStatus = (useStageValue(isTaught) || isPlayed) && width >= MIN_WIDTH_FOR_STATUS_TAINT;
-  return marksOf(useConcealed() && !isPlayed ? { ...view, taints: [] } : view, repeatsStatus);
+  const disks = useContext(TrafficContext).disks.filter(({ home }) => home === name);
+  const marks = marksOf(useConcealed() && !isPlayed ? { ...view, taints: [] } : view, repeatsStatus);
+  return [...disks.map((disk) => ({ text: disk.label, title: disk.key, disk })), ...marks];
 }
 
-interface MarksProps {
-  readonly marks: readonly Mark[];
-  /** The local volumes, which stay inside their node. */
-  readonly disks: readonly DrawnDisk[];
-  readonly rect: Rect;
-}
-
-const LOCAL_DISK = { width: 17, height: 18 };
-
-function Marks({ marks, disks, rect }: MarksProps) {
+function Marks({ marks, rect }: { readonly marks: readonly Mark[]; readonly rect: Rect }) {
   return (
     <div className="node-card__marks" style={styleOf(rect)}>
-      {disks.map((disk) => (
-        <DiskShape key={disk.key} disk={disk} size={LOCAL_DISK} look="local" />
-      ))}
-      {marks.map(({ text, title }) => (
-        <span key={title} className="tag" title={title}>
-          {text}
-        </span>
-      ))}
+      {marks.map(({ text, title, disk }) =>
+        disk ? (
+          <DiskShape key={title} disk={disk} size={{ width: 17, height: 18 }} look="local" />
+        ) : (
+          <span key={title} className="tag" title={title}>
+            {text}
+          </span>
+        ),
+      )}
     </div>
   );
 }

@@ -28,29 +28,38 @@ const ENDPOINTS_WIDTH = 36;
 /** From these widths, a card also says in words how many endpoints it has, and then what the Service does. */
 const [WITH_COUNT, WITH_ROLE] = [340, 500];
 
-interface SquaresProps {
+interface EndpointsProps {
   readonly ready: readonly Endpoint[];
   /** In pixels. */
   readonly room: number;
-  /** Whether the card already says their number. */
-  readonly isCounted: boolean;
+  readonly hasWords: boolean;
 }
 
 /** A square for each ready endpoint, in its pod's color. One that can't respond is crossed out. */
-function Squares({ ready, room, isCounted }: SquaresProps) {
-  const [{ world }, colors] = [useAppStore(), useContext(ColorsContext)];
-  const pitch = Math.min(PITCH.most, room / ready.length);
-  const answering = ready.filter(({ dead }) => !dead).length;
-  if (pitch < PITCH.least || ready.length > MAX_SQUARES)
-    return !isCounted && (answering < ready.length ? <b>{`${answering}/${ready.length}`}</b> : answering);
+function Endpoints({ ready, room, hasWords }: EndpointsProps) {
+  const [{ t }, { world }, colors] = [useTexts('stage'), useAppStore(), useContext(ColorsContext)];
+  const [count, dead] = [ready.length, ready.filter((endpoint) => endpoint.dead).length];
+  const listed = t('service.answers', { count });
+  if (count === 0) return <b>{hasWords ? listed : t('service.none')}</b>;
+  // It doesn't say that the others respond: a wrong port or a policy can stop their requests too.
+  const silent = dead > 0 ? t('service.dead', { count: dead }) : '';
+  const pitch = Math.min(PITCH.most, (room - (hasWords ? textWidth(listed + silent) + 20 : 0)) / count);
+  const fits = pitch >= PITCH.least && count <= MAX_SQUARES;
+  if (!fits && !hasWords) return dead > 0 ? <b>{`${count - dead}/${count}`}</b> : count;
+  const squares = ready.map(({ pod, dead: isDead }) => {
+    const style = workloadStyle(world.object(pod) && colors.get(versionOf(world.object(pod)!)));
+    return <i key={pod} className={`slot slot--${isDead ? 'failing' : 'ready'}`} style={style} />;
+  });
   return (
-    <span className={classNames('slots', pitch < 12 && 'slots--narrow')} style={{ width: ready.length * pitch - 3 }}>
-      {ready.map(({ pod, dead }) => {
-        const record = world.object(pod);
-        const style = workloadStyle(record && colors.get(versionOf(record)));
-        return <i key={pod} className={`slot slot--${dead ? 'failing' : 'ready'}`} style={style} />;
-      })}
-    </span>
+    <>
+      {hasWords && (silent ? `${listed}, ` : listed)}
+      {hasWords && silent && <b>{silent}</b>}
+      {fits && (
+        <span className={classNames('slots', pitch < 12 && 'slots--narrow')} style={{ width: count * pitch - 3 }}>
+          {squares}
+        </span>
+      )}
+    </>
   );
 }
 
@@ -95,13 +104,8 @@ export const ServiceNode = memo(function ServiceNode({
   // The word goes first, and then the icon.
   const [hasKind, hasIcon] = [KIND_WIDTH + ICON_WIDTH, ICON_WIDTH].map((needed) => free >= needed + ENDPOINTS_WIDTH);
   const room = free - (hasKind ? KIND_WIDTH : 0) - (hasIcon ? ICON_WIDTH : 0);
-  const listed = t('service.answers', { count: ready.length });
-  // It doesn't say that the others respond: a wrong port or a policy can stop their requests too.
-  const silent = dead > 0 ? t('service.dead', { count: dead }) : '';
-  const hasCount = width >= WITH_COUNT && ready.length > 0;
-  const missing = textWidth(counted, { bold: true }) <= room ? counted : '✕';
-  const empty = !record ? missing : width >= WITH_COUNT ? listed : t('service.none');
-  const status = isAlias ? role : record ? [listed, silent].filter(Boolean).join(', ') : counted;
+  const unlisted = isAlias ? 'CNAME' : !record && <b>{textWidth(counted) <= room ? counted : '✕'}</b>;
+  const status = [isAlias ? role : counted, ...(dead > 0 ? [t('service.dead', { count: dead })] : [])].join(', ');
   return (
     <div
       ref={element}
@@ -122,28 +126,7 @@ export const ServiceNode = memo(function ServiceNode({
       </b>
       {width >= WITH_ROLE && <span className="service__role">{role ?? failing[0]}</span>}
       <span className="service__endpoints">
-        {hasCount && (
-          <span>
-            {silent ? (
-              <>
-                {listed}, <b>{silent}</b>
-              </>
-            ) : (
-              listed
-            )}
-          </span>
-        )}
-        {ready.length > 0 ? (
-          <Squares
-            ready={ready}
-            room={room - (hasCount ? textWidth(`${listed}, ${silent}`) + 12 : 0)}
-            isCounted={hasCount}
-          />
-        ) : isAlias ? (
-          'CNAME'
-        ) : (
-          <b>{empty}</b>
-        )}
+        {unlisted || <Endpoints ready={ready} room={room} hasWords={width >= WITH_COUNT} />}
       </span>
     </div>
   );

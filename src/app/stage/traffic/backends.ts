@@ -9,7 +9,7 @@ import { versionOf } from '../../kit/look/workload-colors.ts';
 import { endpointsOf } from '../../../read-cluster/endpoints.ts';
 import type { Entry } from '../../kit/traffic/entries.ts';
 import type { DrawnDisk } from '../disks/useDisks.ts';
-import type { ServiceCall, StageCalls } from './service-calls.ts';
+import type { StageCalls } from './service-calls.ts';
 import { useTallies } from './useTallies.ts';
 import { topOwnerKeyOf } from '../../../read-cluster/owners.ts';
 
@@ -109,10 +109,9 @@ export const portKeyOf = ({ service, pod }: Backend): string => `${service} ${po
 export type PodPorts = StoreApi<ReadonlyMap<string, readonly Point[]>>;
 export const createPodPorts = (): PodPorts => createStore<ReadonlyMap<string, readonly Point[]>>()(() => new Map());
 
-interface TrafficContextValue {
+interface TrafficContextValue extends Pick<StageCalls, 'calls' | 'lacksDns'> {
   readonly backends: readonly Backend[];
   readonly entries: readonly Entry[];
-  readonly calls: readonly ServiceCall[];
   readonly disks: readonly DrawnDisk[];
   readonly ports: PodPorts;
 }
@@ -121,6 +120,7 @@ export const TrafficContext = createContext<TrafficContextValue>({
   backends: [],
   entries: [],
   calls: [],
+  lacksDns: false,
   disks: [],
   ports: createPodPorts(),
 });

@@ -29,6 +29,8 @@ export interface StageCalls {
   readonly failingPods: readonly string[];
   /** The Services that a behavior calls, while they work and neither end is selected. Lessons leave them out. */
   readonly quiet: readonly string[];
+  /** Whether calls fail because CoreDNS on the control plane doesn't answer. */
+  readonly lacksDns: boolean;
 }
 
 /** Looking at more pods than this several times a second would slow the page down. */
@@ -125,7 +127,7 @@ function serviceCalls(world: World, all: readonly WorkloadCall[], entrances: rea
 
 /** The calls at the time that the world shows. `selected` is the key of the selected object. */
 export function stageCalls(source: Source, atUs: number, selected = ''): StageCalls {
-  const { world } = source;
+  const { world, session } = source;
   const callers = callersOf(world);
   const all = [...reportedCalls(source, atUs, callers), ...listedCalls(source, atUs, callers)];
   const isSelected = (pod: string): boolean =>
@@ -140,6 +142,9 @@ export function stageCalls(source: Source, atUs: number, selected = ''): StageCa
   return {
     calls: serviceCalls(world, all, entrances),
     entrances,
+    lacksDns:
+      session.file.topology.dns === 'control-plane' &&
+      all.some((call) => isFailingCall(call) && call.outcome === 'no-dns' && !call.stopped),
     failingPods: all.flatMap(({ failingPods }) => failingPods),
     quiet: [...new Set(called)].filter((key) => !entrances.includes(key) && !matters(key)),
   };

@@ -15,7 +15,7 @@ export function useCalls(): StageCalls {
     let [moment, json] = ['', ''];
     const callsAt = (atUs: number): StageCalls =>
       isConcealed
-        ? { calls: [], entrances: entrancesOf(world), failingPods: [], quiet: [] }
+        ? { calls: [], entrances: entrancesOf(world), failingPods: [], quiet: [], lacksDns: false }
         : stageCalls({ world, tallies, session }, atUs, selected);
     return (state: PlaybackState): string => {
       const now = `${state.revision} ${tallies.version.getState()} ${Math.floor(viewUs(state) / REFRESH_US)}`;
