@@ -21,9 +21,8 @@ export function splitObjectKey(key: string): ObjectName {
   return third === undefined ? { resource, namespace: '', name: second } : { resource, namespace: second, name: third };
 }
 
-/** The key of an object that is in a namespace. */
 export const keyOf = ({ resource, object: { metadata } }: ObjectRecord): string =>
-  `${resource}/${metadata.namespace}/${metadata.name}`;
+  metadata.namespace ? `${resource}/${metadata.namespace}/${metadata.name}` : `${resource}/${metadata.name}`;
 
 /** The last part of a key or of `namespace/name`. */
 export const nameIn = (key = ''): string => key.slice(key.lastIndexOf('/') + 1);

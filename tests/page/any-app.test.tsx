@@ -64,6 +64,12 @@ test('three tiers are one row with an arrow for each call, and one Service at a 
     ['web calls api', '✕ api → db fails'],
   ]);
   expect(await find('group', 'Service db')).toHaveAttribute('aria-description', 'not found');
+  await run('delete service web', 20);
+  await run('set selector service api app=typo', 20);
+  expect([services(), arrows()]).toEqual([
+    ['web 0', 'api 0', 'db 0'],
+    ['api calls db', 'web calls api'],
+  ]);
 }, 60_000);
 
 test("a network disk stays when its pod's node dies, and then attaches to another node", async () => {
@@ -83,6 +89,10 @@ test("a network disk stays when its pod's node dies, and then attaches to anothe
   expect([await diskStatus(), diskWires()]).toEqual(['Not in use', []]);
   act(() => store().highlight.setState({ shown: ['storage'] }));
   expect(await find('group', 'Disk of db-0')).toHaveClass('is-highlighted');
+  const volume = store().world.byResource.keys('persistentvolumes')[0]!.split('/')[1];
+  await run(`patch pv ${volume} -p '{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}'`, 5);
+  await run('delete pvc data-db-0', 30);
+  expect(await diskStatus('Disk data-db-0')).toBe('Not in use');
 }, 60_000);
 
 test('a local volume is drawn inside its node', async () => {

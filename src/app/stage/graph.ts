@@ -104,10 +104,7 @@ export function graphOf(layout: Layout, keys: string): Node[] {
   const { frame, cards, servers, zones, nodes, services, moreServices: more, entries, users, outside } = layout;
   const machines = [...cards].filter(([id]) => parseCardId(id).process === 'control-plane');
   const client = cards.get('kubectl');
-  const longest = Math.max(
-    0,
-    ...[...services.keys()].map((key) => textWidth(layout.serviceLabels.get(key)!, { bold: true })),
-  );
+  const spare = Math.min(...[...services].map(([key, { width }]) => width - textWidth(layout.serviceLabels.get(key)!)));
   return [
     ...(client ? [group('kubectl', 'kubectl', client, 'kubectl', actor(KUBECTL))] : []),
     decoration('frame', 'control-plane', frame, { layout, keys, name: servers.length === 1 && servers[0]!.machine }),
@@ -131,7 +128,7 @@ export function graphOf(layout: Layout, keys: string): Node[] {
         rect,
         `Service ${nameIn(key)}`,
         { kind: 'object', key },
-        { label: layout.serviceLabels.get(key), longest },
+        { label: layout.serviceLabels.get(key), spare },
       ),
     ),
     ...(more

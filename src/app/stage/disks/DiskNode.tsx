@@ -1,6 +1,9 @@
-import type { Node, NodeProps } from '@xyflow/react';
+import type { NodeProps } from '@xyflow/react';
 import { memo, useContext } from 'react';
 import { useStore } from 'zustand';
+import { useTexts } from '../../i18n/index.ts';
+import { shortNames } from '../../kit/names/short-names.ts';
+import { fitsIn } from '../layout/names.ts';
 import { targetAttribute } from '../../kit/gestures/targets.ts';
 import { useHover } from '../../kit/gestures/useHover.ts';
 import type { Size } from '../../kit/look/geometry.ts';
@@ -60,12 +63,17 @@ export function DiskShape({ disk, size: { width, height }, look }: DiskProps) {
 }
 
 /** A network disk. It isn't on any node, so it stays when its pod or that pod's node is gone. */
-export const DiskNode = memo(function DiskNode({
-  id,
-  data: { width, height },
-}: NodeProps<Node<Pick<Size, keyof Size>>>) {
-  const disk = useContext(TrafficContext).disks.find(({ key }) => key === id);
+export const DiskNode = memo(function DiskNode({ id, width = 0, height = 0 }: NodeProps) {
+  const { t } = useTexts('stage');
+  const { disks } = useContext(TrafficContext);
+  const disk = disks.find(({ key }) => key === id);
+  const names = shortNames(
+    disks.map(({ name }) => name),
+    fitsIn(width - 6),
+  );
   const isLabeled = width > DISK_WIDTH.small;
   const size = { width: isLabeled ? DISK_WIDTH.cylinder : width, height };
-  return disk && <DiskShape disk={disk} size={size} look={isLabeled ? 'labeled' : 'small'} />;
+  // The wire says whose the only disk is.
+  const name = disks.length > 1 ? names.get(disk?.name ?? '')! : t('disk.word');
+  return disk && <DiskShape disk={{ ...disk, name }} size={size} look={isLabeled ? 'labeled' : 'small'} />;
 });

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { bottomOf, overlaps, rightOf, type Point, type Rect } from '../../kit/look/geometry.ts';
 import { waysFrom } from '../../kit/traffic/call-order.ts';
 import { layoutStage } from './layout.ts';
-import { inCallOrder, layoutServiceRow } from './service-row.ts';
+import { inCallOrder, layoutServiceRow, MORE } from './service-row.ts';
 
 const keyOf = (name: string) => `services/default/${name}`;
 const linksOf = (text: string) =>
@@ -37,7 +37,10 @@ test('a crowded row leads to the Service that matters, and stays as it is when o
   expect(rowOf(790, ['redis', 'mail']).moreServices).toMatchObject({ keys: { length: 5 }, failing: 1 });
   expect(rowOf(790, ['redis'], ['cart'])).toEqual(rowOf(790, ['redis']));
   expect(namesOf(rowOf(790, ['redis'], ['mail']).services.keys())).toBe('web checkout mail');
-  expect(rowOf(378, ['bank']).arrows).toMatchObject([{ from: keyOf('web'), to: keyOf('bank'), isIndirect: true }]);
+  expect(rowOf(330, ['bank']).arrows).toMatchObject([
+    { from: keyOf('web'), to: MORE },
+    { from: MORE, to: keyOf('bank') },
+  ]);
 });
 
 const NAMES = [
@@ -122,8 +125,10 @@ test('any app of one to six tiers is one row, whose arrows lead from the users t
       expect(layout.services.size + (moreServices?.keys.length ?? 0)).toBe(services.length);
       expect(layout.disks.size + (moreDisks?.keys.length ?? 0)).toBe(disks.length);
       const drawn = calls.filter(({ from, to }) => layout.services.has(from) && layout.services.has(to));
-      expect(arrows.filter(({ isIndirect }) => !isIndirect)).toMatchObject(drawn);
-      expect(arrows.filter(({ from, to }) => layout.services.get(from)!.x >= layout.services.get(to)!.x)).toEqual([]);
+      expect(arrows.filter(({ from, to }) => from !== MORE && to !== MORE)).toMatchObject(drawn);
+      // The users of a low phone are on the right of the row.
+      const direction = layout.users!.y === row[0]!.y ? -1 : 1;
+      expect(arrows.filter(({ points }) => Math.sign(points.at(-1)!.x - points[0]!.x) !== direction)).toEqual([]);
       expect(
         arrows.flatMap(({ points }) => segments(points)).filter((line) => boxes.some((box) => overlaps(line, box))),
       ).toEqual([]);

@@ -5,6 +5,7 @@ import {
   clamp,
   rightOf,
   splitColumns,
+  sum,
   type More,
   type Point,
   type Rect,
@@ -33,8 +34,6 @@ export interface RowInput {
 
 export interface Arrow extends CallLink {
   readonly points: readonly Point[];
-  /** Whether it stands for several calls, through Services that have no card. */
-  readonly isIndirect: boolean;
 }
 
 export interface ServiceRow {
@@ -46,10 +45,12 @@ export interface ServiceRow {
   readonly moreDisks?: More;
 }
 
+/** The key of that count. It's an end of two arrows if the way leads through Services that have no card. */
+export const MORE = 'more';
 /** What a Service's card needs beside its name, for its padding and its endpoints. */
 export const BESIDE_SERVICE_NAME = 50;
-/** The widths of a disk with its label, of the cylinder at the end of that, and of one with only a name on it. */
-export const DISK_WIDTH = { labeled: 178, cylinder: 38, small: 54 };
+/** The widths of a disk with its label, of that one's cylinder, of one with only a name on it, and of the gap before each. */
+export const DISK_WIDTH = { labeled: 178, cylinder: 38, small: 58, gap: 6 };
 /** A called Service gets no wider than this, so that most of the users' Service's wires are straight. */
 const CALLED_WIDTH = 200;
 /** The length of an arrow between two cards. */
@@ -74,30 +75,36 @@ export function inCallOrder(
   return [...new Set([...alone, ...order, ...services])];
 }
 
-/** The `count` Services on the way from the users to the one that matters, and the calls that a long way leaves out. */
-function wayOf({ services, calls = [], used = [], named = [], failing = [] }: RowInput, count: number) {
+/** The cards on the way from the users to the Service that matters, as many as `fits` allows, and the count of the rest. */
+function wayOf(
+  { services, calls = [], used = [], named = [], failing = [] }: RowInput,
+  fits: (keys: string[]) => boolean,
+) {
   const starts = used.filter((key) => services.includes(key));
   const ways = waysFrom(starts.length > 0 ? starts : services.slice(0, 1), calls);
   const wayTo = (subject: string, wanted: readonly string[]) => {
     const way = [...(ways.get(subject) ?? []).map(({ from }) => from), subject];
     const others = way.length > 1 ? [] : [...failing, ...services];
     const ranked = [subject, way.length > 1 ? way[0] : starts[0], ...wanted, ...way.toReversed(), ...starts, ...others];
-    const keys = [...new Set(ranked)].filter((key) => services.includes(key!)).slice(0, count);
-    const kept = way.filter((key) => keys.includes(key));
-    const skips = kept.slice(1).map((to, at) => ({ from: kept[at]!, to }));
-    return { shown: services.filter((key) => keys.includes(key)), skips };
+    const keys = [...new Set(ranked)].filter((key): key is string => services.includes(key!));
+    while (keys.length > 2 && !fits([...keys, MORE])) keys.pop();
+    const shown = services.filter((key) => keys.includes(key));
+    const to = way.find((key, at) => at > 0 && keys.includes(key) && !keys.includes(way[at - 1]!));
+    if (to === undefined) return { shown: [...shown, MORE], through: [] };
+    const through = [
+      { from: way[0]!, to: MORE },
+      { from: MORE, to },
+    ];
+    return { shown: shown.toSpliced(shown.indexOf(to), 0, MORE), through };
   };
   const usual = wayTo(failing[0] ?? (calls.length > 0 ? [...ways.keys()].at(-1)! : services[0]!), []);
   return named.every((key) => usual.shown.includes(key)) ? usual : wayTo(named[0]!, named);
 }
 
 /** A call to the next card crosses the gap between them. Any other runs under the row, on its caller's track. */
-function arrowsOf(cards: ReadonlyMap<string, Rect>, calls: readonly CallLink[], skips: readonly CallLink[]): Arrow[] {
+function arrowsOf(cards: ReadonlyMap<string, Rect>, calls: readonly CallLink[]): Arrow[] {
   const keys = [...cards.keys()];
-  const isCall = ({ from, to }: CallLink): boolean => calls.some((call) => call.from === from && call.to === to);
-  const links = [...calls, ...skips.filter((skip) => !isCall(skip))].filter(
-    (one) => cards.has(one.from) && cards.has(one.to),
-  );
+  const links = calls.filter(({ from, to }) => cards.has(from) && cards.has(to));
   const isNext = ({ from, to }: CallLink): boolean => keys.indexOf(to) === keys.indexOf(from) + 1;
   const tracks = keys.filter((key) => links.some((link) => link.from === key && !isNext(link))).reverse();
   return links.map((link) => {
@@ -107,20 +114,27 @@ function arrowsOf(cards: ReadonlyMap<string, Rect>, calls: readonly CallLink[], 
     const points = isNext(link)
       ? [rightOf(from), to.x].map((x) => ({ x, y: centerOf(from).y }))
       : [...[edge, y].map((at) => ({ x: start, y: at })), ...[y, edge].map((at) => ({ x: end, y: at }))];
-    return { from: link.from, to: link.to, points, isIndirect: !isCall(link) };
+    return { ...link, points };
   });
 }
 
 /** The disks at the right end of the row. They are a little higher than it. */
-function layoutDisks({ disks = [], urgentDisks = [] }: RowInput, row: Rect, needed: number, gap: number) {
+function layoutDisks({ disks = [], urgentDisks = [] }: RowInput, row: Rect, needed: number) {
+  const { gap } = DISK_WIDTH;
   const spare = row.width - needed;
   const room = Math.max(spare, row.width * 0.3);
   // Labels don't take the room of a Service, unless some have no card anyway.
   const forLabels = disks.length * (DISK_WIDTH.small + gap) <= spare ? spare : room;
   const width = disks.length * (DISK_WIDTH.labeled + gap) <= forLabels ? DISK_WIDTH.labeled : DISK_WIDTH.small;
-  const cells = Math.min(disks.length, Math.max(2, Math.floor(room / (width + gap))));
+  const least = urgentDisks.length > 0 && row.width > 6 * DISK_WIDTH.small ? 2 : 1;
+  const cells = Math.min(disks.length, Math.max(least, Math.floor(room / (width + gap))));
   const x = rightOf(row) + gap - cells * (width + gap);
-  const rectAt = (at: number): Rect => ({ x: x + at * (width + gap), y: row.y, width, height: row.height + gap / 2 });
+  const rectAt = (at: number): Rect => ({
+    x: x + at * (width + gap),
+    y: row.y,
+    width,
+    height: row.height + (row.height > 26 ? 6 : 4),
+  });
   const kept = [...new Set([...urgentDisks, ...disks])].slice(0, cells < disks.length ? cells - 1 : cells);
   const hidden = disks.filter((key) => !kept.includes(key));
   return {
@@ -134,30 +148,31 @@ function layoutDisks({ disks = [], urgentDisks = [] }: RowInput, row: Rect, need
 export function layoutServiceRow(input: RowInput, row: Rect, gap: number, compact: boolean): ServiceRow {
   const { services, calls = [], failing = [], used = [], prefix = '' } = input;
   const hasArrows = calls.some(({ from, to }) => services.includes(from) && services.includes(to));
-  const least = hasArrows ? ARROW.least : gap;
-  const longest = Math.max(0, ...services.map((key) => textWidth(nameIn(key).replace(prefix, ''))));
-  const pitch = clamp(Math.ceil(longest), 32, compact ? 60 : 96) + BESIDE_SERVICE_NAME + least;
-  const { rest, ...disks } = layoutDisks(input, row, services.length * pitch - least, gap);
-  const fits = services.length <= Math.max(2, (rest.width + least) / pitch);
-  const count = { ...rest, width: compact ? 40 : 120 };
-  const room = { ...rest, width: rest.width - (fits ? 0 : count.width + gap) };
-  const { shown, skips } = fits
-    ? { shown: services, skips: [] }
-    : wayOf(input, Math.max(2, Math.floor((room.width + least) / pitch)));
-  const between = hasArrows && shown.length * (pitch + 30) <= room.width ? ARROW.most : least;
-  const first = room.width - (shown.length - 1) * (CALLED_WIDTH + between);
-  const leads = hasArrows && fits && used.includes(shown[0]!) && first > CALLED_WIDTH;
-  const rects = splitColumns(
-    room,
-    shown.map((_, at) => (leads && at === 0 ? first : CALLED_WIDTH)),
-    between,
-  );
-  const cards = new Map(shown.map((key, at) => [key, rects[at]!]));
+  const [least, count] = [hasArrows ? ARROW.least : gap, compact ? 32 : 112];
+  // A long name is shortened before any Service loses its card.
+  const needOf = (key: string): number =>
+    key === MORE
+      ? count
+      : clamp(textWidth(nameIn(key).replace(prefix, '')), 32, compact ? 48 : 60) + BESIDE_SERVICE_NAME;
+  const widthOf = (keys: readonly string[]): number => sum(keys.map(needOf)) + least * (keys.length - 1);
+  const { rest, ...disks } = layoutDisks(input, row, widthOf(services));
+  const fits = (keys: readonly string[]): boolean => widthOf(keys) <= rest.width;
+  const { shown, through } =
+    services.length <= 2 || fits(services) ? { shown: services, through: [] } : wayOf(input, fits);
+  const own = shown.filter((key) => key !== MORE);
+  const between = hasArrows && widthOf(shown) + 30 * shown.length <= rest.width ? ARROW.most : least;
+  const room = rest.width - between * (shown.length - 1) - (shown.includes(MORE) ? count : 0);
+  const leads = hasArrows && shown === services && used.includes(own[0]!) && room > own.length * CALLED_WIDTH;
+  const spare = room - sum(own.map(needOf));
+  const isEven = spare < 0 || own.every((key) => needOf(key) + 24 <= room / own.length);
+  const widths = shown.map((key, at) => {
+    if (leads) return at === 0 ? room - (own.length - 1) * CALLED_WIDTH : CALLED_WIDTH;
+    return key === MORE ? count : isEven ? room / own.length : needOf(key) + spare / own.length;
+  });
+  const cards = new Map(splitColumns(rest, widths, between).map((rect, at) => [shown[at]!, rect]));
+  const [arrows, rect] = [arrowsOf(cards, [...calls, ...through]), cards.get(MORE)];
+  cards.delete(MORE);
   const keys = services.filter((key) => !cards.has(key));
-  const more = {
-    rect: { ...count, x: rightOf(room) + gap },
-    keys,
-    failing: failing.filter((key) => keys.includes(key)).length,
-  };
-  return { services: cards, arrows: arrowsOf(cards, calls, skips), ...(!fits && { moreServices: more }), ...disks };
+  const more = rect && { rect, keys, failing: failing.filter((key) => keys.includes(key)).length };
+  return { services: cards, arrows, ...(more && { moreServices: more }), ...disks };
 }

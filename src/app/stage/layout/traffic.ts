@@ -1,5 +1,6 @@
 import { insideCloud, NO_CLOUD, type CloudSpace } from './cloud.ts';
-import { bottomOf, equal, splitColumns, type More, type Rect } from '../../kit/look/geometry.ts';
+import { bottomOf, centerOf, equal, rightOf, splitColumns, type More, type Rect } from '../../kit/look/geometry.ts';
+import { textWidth } from '../../kit/look/text-width.ts';
 import { serviceLabels } from './names.ts';
 import { BESIDE_SERVICE_NAME, layoutServiceRow, type RowInput, type ServiceRow } from './service-row.ts';
 
@@ -43,8 +44,10 @@ export function layoutTraffic(
   tight: boolean,
 ): Traffic & { readonly bottom: number } {
   const rows = layoutRows(input, width, top, compact, tight);
-  const narrowest = Math.min(width, ...[...rows.services.values()].map((rect) => rect.width));
-  return { ...rows, serviceLabels: serviceLabels(input.services, narrowest - BESIDE_SERVICE_NAME, input.prefix ?? '') };
+  const whole = serviceLabels(input.services, Infinity, input.prefix ?? '');
+  const rooms = [...rows.services].map(([key, card]) => [whole.get(key)!, card.width - BESIDE_SERVICE_NAME] as const);
+  const narrowest = Math.min(width, ...rooms.flatMap(([label, room]) => (textWidth(label) > room ? room : [])));
+  return { ...rows, serviceLabels: serviceLabels(input.services, narrowest, input.prefix ?? '') };
 }
 
 type Rows = Omit<Traffic, 'serviceLabels'> & { readonly bottom: number };
@@ -136,26 +139,30 @@ const COUNT_WIDTH = 26;
 
 /** One Service fits beside its users. If height is short, so does a second one that they don't call. */
 function fitsSingleRow(input: TrafficInput, width: number): boolean {
-  const { services, used = [], outside, entries, hasCloud, hasFewServices, disks, calls } = input;
+  const { services, used = [], outside, entries, hasCloud, hasFewServices, disks } = input;
   if (hasCloud || outside.length > 0 || entries?.length || disks?.length) return false;
-  return services.length <= (hasFewServices && !calls?.length && used.length <= 1 && width >= TWO_SERVICES_ROW ? 2 : 1);
+  return services.length <= (hasFewServices && used.length <= 1 && width >= TWO_SERVICES_ROW ? 2 : 1);
 }
 
-/** On a phone, the Services and the users share a row. The Service that they call is next to them, after a count. */
+/** On a phone, the Services and the users share a row, after a count. Requests pass through it from right to left. */
 function singleRow(
-  { services, users, used = [] }: TrafficInput,
+  { services, users, used = [], calls = [] }: TrafficInput,
   quiet: readonly string[],
   row: Rect,
   gap: number,
 ): Rows {
   const x = quiet.length > 0 ? COUNT_WIDTH : 0;
-  const columns = splitColumns({ ...row, x, width: row.width - x }, services.length > 1 ? [2, 2, 3] : [2, 3], gap);
+  const [weights, between] = services.length > 1 ? [[2, 2, 3], 22] : [[2, 3], gap];
+  const columns = splitColumns({ ...row, x, width: row.width - x }, weights, between);
   const ordered = services.toSorted((a, b) => Number(used.includes(a)) - Number(used.includes(b)));
+  const points = [columns[1]!.x, rightOf(columns[0]!)].map((at) => ({ x: at, y: centerOf(row).y }));
   return {
     services: new Map(ordered.map((key, index) => [key, columns[index]!])),
     ...(users && { users: columns.at(-1)! }),
     ...(x > 0 && { moreServices: { rect: { ...row, width: x }, keys: quiet, failing: 0 } }),
-    arrows: [],
+    arrows: calls
+      .filter(({ from, to }) => from === ordered[1] && to === ordered[0])
+      .map((call) => ({ ...call, points })),
     disks: new Map(),
     entries: new Map(),
     outside: new Map(),

@@ -47,8 +47,8 @@ const [PADDING, SUFFIX_WIDTH, COUNTER_WIDTH] = [12, 40, 28];
 /** The pixels that a tile needs for each character of its name and namespace, with their padding. */
 const CHARACTER_WIDTH = 8;
 const CPU_BAR_HEIGHT = 9;
-/** The color tells this many workloads apart, so a pod that has room for only one part of its name shows its suffix. */
-const FEW_WORKLOADS = 4;
+/** With this many workloads, a pod that has room for only one part of its name shows its suffix. */
+const FEW_WORKLOADS = 2;
 
 const suffixWidth = (suffix: string): number => suffix.length * MONO_WIDTH + 3;
 

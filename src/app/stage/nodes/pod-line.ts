@@ -41,9 +41,9 @@ export function podLine(grid: Grid, slot: number, { depth, edge }: LineExit, asi
   const isOnRight = edge !== undefined || columns === 1 || (column % 2 === 0 && column < columns - 1);
   const socket = { x: isOnRight ? x + width : x, y: y + Math.round(height / 2) };
   if (edge !== undefined && edge - socket.x < NEAR_EDGE) return { socket, points: [socket, { ...socket, x: edge }] };
-  const trunk = socket.x + (isOnRight ? 1 : -1) * ((columns === 1 ? 6 : gutter / 2) - offset);
+  const trunk = socket.x + (columns === 1 ? 6 + 2 * offset : (isOnRight ? 1 : -1) * (gutter / 2 - offset));
   // In a row, it passes under the other pods and the status.
-  const under = depth - (aside ? 0.5 : 3);
+  const under = depth - (!aside ? 3 : depth - grid.rows * (height + grid.gap) > 8 ? 8 : 0.5);
   const out = edge === undefined ? [{ x: trunk, y: depth }] : [trunk, edge].map((at) => ({ x: at, y: under }));
   return { socket, points: [socket, { x: trunk, y: socket.y }, ...out] };
 }

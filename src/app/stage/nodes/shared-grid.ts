@@ -52,7 +52,7 @@ export function useSharedGrid({ nodes }: Layout): SharedGrid | undefined {
   const field = isRoomy ? wide : { ...wide, textWidth };
   const reserved = isRoomy ? 2 : reservedIn(field, podHeight);
   const [before, setGrid] = useState(() => gridFor(Math.max(most, reserved), field));
-  const grid = nextGrid(before, most, field, Math.max(most, reserved));
+  const grid = nextGrid(before, Math.max(most, reserved), field);
   if (grid !== before) setGrid(grid);
   const isOneRow = most <= grid.columns;
   return useMemo(() => (hasCards ? { grid, places, isOneRow } : undefined), [hasCards, grid, places, isOneRow]);

@@ -44,11 +44,11 @@ test('the more pods there are, the less of each is drawn', () => {
   expect(sizes).toEqual(['large', 'card', 'tile', 'suffix', 'dot']);
 });
 
-test('pods that were made smaller grow again only when there is room to spare', () => {
+test('the size of pods depends only on their number of slots', () => {
   const field = { width: 230, height: 90 };
   let grid = gridFor(3, field);
   const sizes = [4, 5, 4, 2, 4, 5].map((places) => (grid = nextGrid(grid, places, field)).size);
-  expect(sizes).toEqual(['large', 'card', 'card', 'large', 'large', 'card']);
+  expect(sizes).toEqual(['large', 'card', 'large', 'large', 'large', 'card']);
   expect(nextGrid(grid, 5, field)).toBe(grid);
 });
 
@@ -86,7 +86,7 @@ test('pods keep their size within the reserved slots, and get it back after a cr
   const usual = gridFor(reservedIn(field), field);
   let grid = usual;
   const isUsual = [1, 3, 4, 9, 4].map(
-    (places) => (grid = nextGrid(grid, places, field, reservedIn(field))).level === usual.level,
+    (places) => (grid = nextGrid(grid, Math.max(places, reservedIn(field)), field)).level === usual.level,
   );
   expect(isUsual).toEqual([true, true, true, false, true]);
 });

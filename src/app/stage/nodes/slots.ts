@@ -146,17 +146,9 @@ export function visibleSlots(slots: Slots, grid: Grid, rank: (key: string) => nu
 export const reservedIn = (field: Field, height = podHeightFor(1)): number =>
   [4, 3, 2].find((places) => gridFor(places, field).height >= height) ?? 1;
 
-/** Pods grow again only when this many times their number would fit, so that the size doesn't flip back and forth. */
-const SPARE = 1.5;
-
 /** The grid after the number of pods or the field changed. Returns `before` if it can stay. */
-export function nextGrid(before: Grid, places: number, field: Field, reserved = 0): Grid {
-  const fitting = gridFor(Math.max(places, reserved), field);
-  const isLarger = (grid: Grid): boolean => grid.level < before.level;
-  if (isSameField(field, before.field) && isLarger(fitting) && places > reserved) {
-    const roomy = gridFor(Math.ceil(places * SPARE), field);
-    return isLarger(roomy) ? roomy : before;
-  }
+export function nextGrid(before: Grid, places: number, field: Field): Grid {
+  const fitting = gridFor(places, field);
   return isSame(fitting, before) ? before : fitting;
 }
 

@@ -13,7 +13,7 @@ export function useGrid(
   const [drawn, setDrawn] = useState(() => gridFor(places, field));
   const [gliding, setGliding] = useState(false);
   const stays = isSameField(drawn.field, field);
-  const grid = gliding && stays ? drawn : nextGrid(drawn, places, field, field.usual ? places : 0);
+  const grid = gliding && stays ? drawn : nextGrid(drawn, places, field);
   if (grid !== drawn) {
     setDrawn(grid);
     setGliding(stays);

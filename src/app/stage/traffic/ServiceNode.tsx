@@ -73,13 +73,13 @@ function useRole(key: string, isShown: boolean): string | undefined {
   return type === 'NodePort' ? t('service.nodePort', { port: ports?.[0]?.nodePort }) : t('service.role', { address });
 }
 
-/** `longest` is the width of the row's longest label, so that its cards agree on what they leave out. */
-type Card = Node<{ readonly width: number; readonly label: string; readonly longest?: number }>;
+/** `spare` is the least room beside a label in the row, so that its cards agree on what they leave out. */
+type Card = Node<{ readonly width: number; readonly label: string; readonly spare?: number }>;
 
 /** A Service. It isn't a machine: its rules are on every node. */
 export const ServiceNode = memo(function ServiceNode({
   id: key,
-  data: { width, label, longest = 0 },
+  data: { width, label, spare = width },
 }: NodeProps<Card>) {
   const { t } = useTexts('stage');
   const { world } = useAppStore();
@@ -100,9 +100,11 @@ export const ServiceNode = memo(function ServiceNode({
     .map(({ from }) => t('service.callFails', { from: nameIn(from), to: nameIn(key) }));
   const { namespace } = splitObjectKey(key);
   const name = width >= 400 && namespace !== 'default' && !label.includes('.') ? `${label}.${namespace}` : label;
-  const free = width - PADDING - Math.max(longest, textWidth(name, { bold: true }));
+  const free = width - PADDING - textWidth(name);
   // The word goes first, and then the icon.
-  const [hasKind, hasIcon] = [KIND_WIDTH + ICON_WIDTH, ICON_WIDTH].map((needed) => free >= needed + ENDPOINTS_WIDTH);
+  const [hasKind, hasIcon] = [KIND_WIDTH + ICON_WIDTH, ICON_WIDTH].map(
+    (needed) => Math.min(free, spare - PADDING) >= needed + ENDPOINTS_WIDTH,
+  );
   const room = free - (hasKind ? KIND_WIDTH : 0) - (hasIcon ? ICON_WIDTH : 0);
   const unlisted = isAlias ? 'CNAME' : !record && <b>{textWidth(counted) <= room ? counted : '✕'}</b>;
   const status = [isAlias ? role : counted, ...(dead > 0 ? [t('service.dead', { count: dead })] : [])].join(', ');
@@ -113,7 +115,7 @@ export const ServiceNode = memo(function ServiceNode({
       {...useHover(key)}
       className={classNames(
         'card service',
-        ((!isAlias && dead === ready.length) || failing.length > 0) && 'service--bad',
+        ((!isAlias && dead === ready.length) || (failing.length > 0 && dead === 0)) && 'service--bad',
         !record && 'service--missing',
         selected && 'is-selected',
         highlighted && 'is-highlighted',

@@ -32,11 +32,11 @@ export interface RequestPath {
 /** The distance between a node and a line that runs along its bottom edge, in pixels. */
 const UNDER_NODE = 3;
 
-/** A disk's wires end near the middle of its cylinder's top. */
-function inletOf(disk: Rect | undefined): Rect | undefined {
-  const cylinder = disk && disk.width > DISK_WIDTH.small ? DISK_WIDTH.cylinder : DISK_WIDTH.small;
-  const reach = INSET + 9;
-  return disk && { ...disk, x: rightOf(disk) - cylinder / 2 - reach, y: disk.y + 1, width: 2 * reach };
+/** A disk's wires end on its cylinder's top: under its own pod if possible, and not where another disk's wire comes down. */
+function inletOf(disk: Rect, own: number, others: readonly number[]): number {
+  const middle = rightOf(disk) - (disk.width > DISK_WIDTH.small ? DISK_WIDTH.cylinder : DISK_WIDTH.small) / 2;
+  const choices = [Math.abs(own - middle) <= INSET ? own : middle, middle - INSET, middle + INSET];
+  return choices.find((x) => others.every((other) => Math.abs(other - x) > 7)) ?? middle;
 }
 
 /** Finds the path of each backend whose pod has reported its port. */
@@ -46,22 +46,25 @@ export function endpointPaths(
   ports: ReadonlyMap<string, readonly Point[]>,
 ): EndpointPath[] {
   const disks = [...layout.disks.keys()];
-  return backends.flatMap((backend) => {
-    const [service, node, port] = [
-      backend.disk ? inletOf(layout.disks.get(backend.service)) : layout.services.get(backend.service),
-      layout.nodes.get(backend.node),
-      ports.get(portKeyOf(backend)),
-    ];
+  const ways = backends.flatMap((backend) => {
+    const service = layout.services.get(backend.service) ?? layout.disks.get(backend.service);
+    const [node, port] = [layout.nodes.get(backend.node), ports.get(portKeyOf(backend))];
     if (!service || !node || !port) return [];
     const { pods } = nodeRegions(node);
     // The card's border is 1 px wide.
     const inside = port.map((at) => ({ x: node.x + 1 + pods.x + at.x, y: node.y + 1 + pods.y + at.y })).reverse();
-    const exit = inside[0]!;
+    return [{ backend, service, node, inside, exit: inside[0]! }];
+  });
+  return ways.flatMap(({ backend, service, node, inside, exit }) => {
+    const others = ways.flatMap((way) => (way.backend.disk && way.service !== service ? way.exit.x : []));
+    const inlet = backend.disk && inletOf(service, node.isRow ? 0 : exit.x, node.isRow ? [] : others);
     const track = backend.disk ? 1 + (disks.indexOf(backend.service) % DISK_TRACKS.count) : 0;
-    const y = layout.networkY - track * DISK_TRACKS.pitch;
+    // Beside rows, the disks' wires are outermost, so they get the lowest tracks.
+    const y =
+      layout.networkY - DISK_TRACKS.pitch * (node.isRow ? Math.min(disks.length, DISK_TRACKS.count) - track : track);
     if (node.isRow) {
-      const [start, edge] = [rightOf(service) - INSET, rightOf(node)];
-      const margin = edge + layout.gap / (backend.disk ? 4 : 2);
+      const [start, edge] = [inlet ?? rightOf(service) - INSET, rightOf(node)];
+      const margin = edge + (backend.disk ? 7 : disks.length > 0 ? 3 : layout.gap / 2);
       const line = [
         { x: start, y: service.y },
         { x: start, y },
@@ -83,7 +86,7 @@ export function endpointPaths(
           { x: exit.x, y: bottomOf(node) + UNDER_NODE },
         ]
       : [{ x: exit.x, y }];
-    const from = clamp(hasNodeBelow ? side : exit.x, service.x + INSET, rightOf(service) - INSET);
+    const from = inlet ?? clamp(hasNodeBelow ? side : exit.x, service.x + INSET, rightOf(service) - INSET);
     const end = { x: exit.x, y: bottomOf(node) };
     return [{ backend, inside, line: [{ x: from, y: service.y }, { x: from, y }, ...around, end] }];
   });

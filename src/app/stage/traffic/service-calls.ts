@@ -101,13 +101,17 @@ function serviceCalls(world: World, all: readonly WorkloadCall[], entrances: rea
   // A caller that has several Services is drawn as the one that requests reach it through.
   const preferred = [
     ...entrances,
-    ...all.flatMap(({ service }) => service ?? []),
+    ...all.flatMap((call) => calleeOf(call) ?? []),
     ...world.byResource.keys('services'),
   ];
   const services = [...new Set(preferred)];
   const links = all.flatMap((call) => {
     const [to, caller] = [calleeOf(call), world.object(call.from)];
-    const from = (caller && services.find((key) => selects(world.object(key), templateOf(caller)))) ?? call.from;
+    // A Service that was deleted or has a wrong selector still stands for the workload of its name.
+    const namesake = call.from.replace(/^[^/]+/, 'services');
+    const isVacant = services.includes(namesake) && endpointsOf(world, namesake).length === 0;
+    const own = caller && services.find((key) => selects(world.object(key), templateOf(caller)));
+    const from = own ?? (isVacant ? namesake : call.from);
     return to && to !== from ? [{ ...call, from, to }] : [];
   });
   const failing = links.filter(isFailingCall);

@@ -24,7 +24,7 @@ export interface DrawnApp {
 
 /** The Services that the cluster creates for itself. */
 const SYSTEM_SERVICE = /^services\/(kube-system\/|default\/kubernetes$)/;
-/** Every stage has room for this many Services or disks, so a selection or a failure needs no new layout. */
+/** Every stage has room for this many Services, so a selection or a failure needs no new layout. */
 const ALWAYS_SHOWN = 2;
 
 /** The row's Services and disks. A lesson or a slide leaves out the quiet Services, unless it names one of them. */
@@ -39,7 +39,8 @@ function useRow({ calls: { calls, entrances, quiet }, disks }: DrawnApp, detaile
     key === selected || shown.some((name) => name.includes('/') && refersTo(name, key));
   const left = isLesson && !detailed && !quiet.some(isNamed) ? quiet : [];
   const missing = calls.flatMap(({ to, fails }) => (world.object(to) || (isLesson && !fails) ? [] : to));
-  const all = [...new Set([...existing, ...missing])]
+  const asked = isLesson || world.isConcealed ? [] : streamsIn(world).filter((one) => one.requestsPerSecond > 0);
+  const all = [...new Set([...existing, ...missing, ...asked.map(({ service }) => `services/${service}`)])]
     .sort()
     .filter((key) => !SYSTEM_SERVICE.test(key) && world.filter.shows(key) && !isHidden(key) && !left.includes(key));
   const services = inCallOrder(all, calls, entrances);
@@ -58,7 +59,7 @@ function useRow({ calls: { calls, entrances, quiet }, disks }: DrawnApp, detaile
     failing: [...new Set([...callees, ...troubledServices(world, crowded)])],
     quiet,
     disks: outside.map(({ key }) => key),
-    urgentDisks: outside.length > ALWAYS_SHOWN ? urgentDisks.map(({ key }) => key) : [],
+    urgentDisks: outside.length > 1 ? urgentDisks.map(({ key }) => key) : [],
   });
   return useMemo(() => JSON.parse(json) as RowInput, [json]);
 }
