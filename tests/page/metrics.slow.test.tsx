@@ -11,7 +11,7 @@ test('traffic to a Service appears on the stage and in Metrics, and Requests say
   await app.command({ type: 'kubectl', line: 'expose deployment web --port=80' });
   await click('tab', 'Build');
   await press('Traffic');
-  await select('[role=group][aria-label=Users]', '20/sAll answered');
+  await select('[role=group][aria-label=Users]', '20 per secondAll answered');
   await app.command({ type: 'speed', speed: 10 });
 
   await click('tab', 'Metrics');
