@@ -12,6 +12,7 @@ export const stage = {
     below: 'runs on the node {{name}}',
     staticPods: '{{note}}. Its components are the static pods below',
     noDns: 'DNS lookups fail',
+    keepsData: 'Its data stays on disk',
   },
   fold: {
     open: 'Show the components',
@@ -169,7 +170,7 @@ export const stage = {
     moreHelp: 'See all Services in the App view',
   },
   disk: {
-    word: 'Disk',
+    deleting: 'Claim is Terminating',
     of: 'Disk of {{name}}',
     named: 'Disk {{name}}',
     outside: 'Outside the nodes',

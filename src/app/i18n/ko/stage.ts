@@ -15,6 +15,7 @@ export const stage: Translation<typeof english> = {
     below: '{{name}} 노드에서 실행',
     staticPods: '{{note}}. 각 컴포넌트는 아래의 스태틱 파드입니다',
     noDns: 'DNS 조회 실패',
+    keepsData: '데이터는 디스크에 유지',
   },
   fold: {
     open: '컴포넌트 펼치기',
@@ -177,7 +178,7 @@ export const stage: Translation<typeof english> = {
     moreHelp: '앱 보기에서 모든 서비스 확인',
   },
   disk: {
-    word: '디스크',
+    deleting: 'PVC 삭제 대기 중',
     of: '{{name}}의 디스크',
     named: '디스크 {{name}}',
     outside: '노드 밖에 있음',

@@ -90,7 +90,7 @@ test('a guide step shows a claim with the node that its disk is attached to', as
   act(() => store.highlight.setState({ shown: ['pvc/data'] }));
   await says(
     'PVC data',
-    `→ PV → disk on ${await kubectl(`get volumeattachments -o jsonpath='{.items[0].spec.nodeName}'`)}`,
+    `→ PV → disk, used on ${await kubectl(`get volumeattachments -o jsonpath='{.items[0].spec.nodeName}'`)}`,
   );
   expect(line('PVC data')).toHaveClass('is-highlighted');
   expect(marks()).toEqual([]);

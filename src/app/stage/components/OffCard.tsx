@@ -1,4 +1,4 @@
-import { useLanguage } from '../../i18n/index.ts';
+import { useLanguage, useTexts } from '../../i18n/index.ts';
 import { componentOf, wordsOf } from '../../kit/components/index.ts';
 import { useOutage } from '../../kit/failures/useOutage.ts';
 import { textWidth } from '../../kit/look/text-width.ts';
@@ -12,7 +12,8 @@ export function OffCard({ actor, ...shape }: ComponentCardProps) {
   const component = componentOf(placeOf(actor).component)!;
   const { short = component.id } = wordsOf(component, useLanguage());
   const title = textWidth(component.id) <= shape.width - sidesOf(shape.height) ? component.id : short;
-  const outage = useOutage(actor);
+  const [outage, { t }] = [useOutage(actor), useTexts('stage')];
+  const hasData = component.id === 'etcd' && shape.height >= ROOMY && shape.width >= 150;
   return (
     <Card
       subject={actor}
@@ -23,6 +24,7 @@ export function OffCard({ actor, ...shape }: ComponentCardProps) {
       {...shape}
     >
       {outage?.next === 'lease' && shape.height >= ROOMY && <ComponentFailureStatus outage={outage} />}
+      {hasData && <p className="component__line">{t('machine.keepsData')}</p>}
     </Card>
   );
 }

@@ -2,6 +2,7 @@ import { useStore } from 'zustand';
 import { useTexts } from '../../i18n/index.ts';
 import { useAppStore, useConcealed } from '../../state/index.ts';
 import { phraseWidth } from '../decisions/body.tsx';
+import { useIsOff } from './useActor.ts';
 
 interface ProxyPodNoteProps {
   /** The control plane node that has a card among the nodes. */
@@ -18,7 +19,8 @@ export function ProxyPodNote({ node, left, top, width }: ProxyPodNoteProps) {
   const isDrawn = useStore(useAppStore().world.podsByNode.cell(node), (keys) =>
     keys.some((key) => key.startsWith('pods/kube-system/kube-proxy-')),
   );
-  if (useConcealed() || !isDrawn || phraseWidth(text, 12.5) > width) return null;
+  const isOff = useIsOff(node);
+  if (useConcealed() || isOff || !isDrawn || phraseWidth(text, 12.5) > width) return null;
   return (
     <span className="stage-label" style={{ left, top }}>
       {text}

@@ -1,7 +1,6 @@
 import type { NodeProps } from '@xyflow/react';
 import { memo, useContext } from 'react';
 import { useStore } from 'zustand';
-import { useTexts } from '../../i18n/index.ts';
 import { shortNames } from '../../kit/names/short-names.ts';
 import { fitsIn } from '../layout/names.ts';
 import { targetAttribute } from '../../kit/gestures/targets.ts';
@@ -64,7 +63,6 @@ export function DiskShape({ disk, size: { width, height }, look }: DiskProps) {
 
 /** A network disk. It isn't on any node, so it stays when its pod or that pod's node is gone. */
 export const DiskNode = memo(function DiskNode({ id, width = 0, height = 0 }: NodeProps) {
-  const { t } = useTexts('stage');
   const { disks } = useContext(TrafficContext);
   const disk = disks.find(({ key }) => key === id);
   const names = shortNames(
@@ -73,7 +71,6 @@ export const DiskNode = memo(function DiskNode({ id, width = 0, height = 0 }: No
   );
   const isLabeled = width > DISK_WIDTH.small;
   const size = { width: isLabeled ? DISK_WIDTH.cylinder : width, height };
-  // The wire says whose the only disk is.
-  const name = disks.length > 1 ? names.get(disk?.name ?? '')! : t('disk.word');
+  const name = names.get(disk?.name ?? '')!;
   return disk && <DiskShape disk={{ ...disk, name }} size={size} look={isLabeled ? 'labeled' : 'small'} />;
 });

@@ -2,12 +2,13 @@ import { useMemo } from 'react';
 import { useStore } from 'zustand';
 import { disksOf, type Disk } from '../../../read-cluster/disks.ts';
 import { isPoweredOff } from '../../../read-cluster/nodes.ts';
-import { nameIn, splitObjectKey } from '../../../read-cluster/objects.ts';
+import { isTerminating, nameIn, splitObjectKey } from '../../../read-cluster/objects.ts';
 import { nodeNameOf } from '../../../read-cluster/pods.ts';
 import { useTexts } from '../../i18n/index.ts';
 import { versionOf } from '../../kit/look/workload-colors.ts';
 import { refersTo, useAppStore, useConcealed, type World } from '../../state/index.ts';
 import { useRevision } from '../desired-state/useWorkloads.ts';
+import type { Translate } from '../nodes/PodFace.tsx';
 import type { Backend } from '../traffic/backends.ts';
 
 export const STORAGE = 'outside/storage';
@@ -17,13 +18,11 @@ export interface DrawnDisk extends Pick<Disk, 'key' | 'volume' | 'home'> {
   readonly name: string;
   readonly label: string;
   readonly status: string;
-  /** Whether it's held by a node without power, or a pod waits for it. */
+  /** Whether it's held by a node without power, a pod waits for it, or its claim is being deleted. */
   readonly isStuck: boolean;
   /** The wire to each pod that mounts it or waits for it. */
   readonly wires: readonly Backend[];
 }
-
-type Translate = ReturnType<typeof useTexts<'stage'>>['t'];
 
 function drawnDisk(world: World, { key, volume, owner, home, nodes, pods }: Disk, t: Translate): DrawnDisk {
   const wires = pods.map((pod): Backend => {
@@ -35,11 +34,12 @@ function drawnDisk(world: World, { key, volume, owner, home, nodes, pods }: Disk
   const waiting = wires.find(({ disk }) => disk === 'waiting')?.node;
   const isStuck = waiting !== undefined || [home ?? [], nodes].flat().some((node) => isPoweredOff(world, node));
   const inUse = isStuck ? 'attached' : 'outside';
-  const state = home ? 'local' : nodes.length > 0 ? inUse : waiting ? 'attaching' : 'unused';
+  const isDeleting = isTerminating(world.object(key)!);
+  const state = isDeleting ? 'deleting' : home ? 'local' : nodes.length > 0 ? inUse : waiting ? 'attaching' : 'unused';
   const name = owner ?? (key === volume ? String(world.object(key)!.object['spec'].claimRef.name) : nameIn(key));
   const label = t(owner ? 'disk.of' : 'disk.named', { name });
   const status = t(`disk.${state}`, { node: home ?? (nodes.join(', ') || (waiting ?? '')) });
-  return { key, volume, home, name, label, status, isStuck, wires };
+  return { key, volume, home, name, label, status, isStuck: isStuck || isDeleting, wires };
 }
 
 /** The disks that the stage draws. In a challenge they could give the cause away, so only its steps can show them. */

@@ -109,7 +109,7 @@ function arrowsOf(cards: ReadonlyMap<string, Rect>, calls: readonly CallLink[]):
   const tracks = keys.filter((key) => links.some((link) => link.from === key && !isNext(link))).reverse();
   return links.map((link) => {
     const [from, to, track] = [cards.get(link.from)!, cards.get(link.to)!, tracks.indexOf(link.from)];
-    const [start, end] = [rightOf(from) - 12, Math.min(to.x + 34 + 10 * track, rightOf(to) - 22)];
+    const [start, end] = [rightOf(from) - 12, Math.min(to.x + 32 + 13 * track, rightOf(to) - 20)];
     const [edge, y] = [bottomOf(from), bottomOf(from) + TRACK * (track + 2)];
     const points = isNext(link)
       ? [rightOf(from), to.x].map((x) => ({ x, y: centerOf(from).y }))

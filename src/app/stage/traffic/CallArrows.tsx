@@ -35,6 +35,7 @@ export function CallArrows({ arrows }: { readonly arrows: readonly Arrow[] }) {
         >
           <title>{text}</title>
           <path d={pathOf(points)} />
+          <path d={pathOf(points)} stroke="transparent" strokeWidth={10} />
           <path
             d="m-6 -4.5l5 4.5l-5 4.5"
             transform={`translate(${end.x} ${end.y}) rotate(${isUpward ? -90 : before.x > end.x ? 180 : 0})`}
