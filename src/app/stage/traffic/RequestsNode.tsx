@@ -23,7 +23,7 @@ const DETACH_MS = 600;
 const trunkOf = ({ backend, inside }: EndpointPath): string =>
   `${backend.service} ${backend.node} ${inside[0]!.x} ${inside[0]!.y}`;
 
-/** The lines from Services and disks to their pods' nodes, the calls, the requests, and a cross where those fail. */
+/** The lines from Services and disks to their pods' nodes, the calls, the requests, and a cross on a Service without endpoints. */
 export const RequestsNode = memo(function RequestsNode({
   data: { layout },
 }: NodeProps<Node<{ readonly layout: Layout }>>) {
@@ -57,7 +57,7 @@ export const RequestsNode = memo(function RequestsNode({
   // Of the paths that share a line, the last one is drawn, so it stays while any is attached, and is red only if all fail.
   const lined = [...detached.filter(({ backend }) => backend.hasLine), ...attached.toSorted(failingFirst)];
   const drawn = new Map(lined.map((path) => [trunkOf(path), path]));
-  const failures = requests.flatMap((path) => (path.version || path.reachesNode ? [] : path.wires.at(-1)!.at(-1)!));
+  const failures = requests.flatMap((path) => (path.reachesNode !== undefined ? [] : path.wires.at(-1)!.at(-1)!));
   return (
     <>
       <svg className="wires requests" width={1} height={1} aria-hidden="true">

@@ -22,7 +22,7 @@ export interface RequestPath {
   readonly id: string;
   /** The wires from the users to where the requests were answered or failed. A card is between each and the next. */
   readonly wires: readonly (readonly Point[])[];
-  /** Whether the last wire leads to a node, and not only to a Service. */
+  /** Whether the last wire leads to a node. Undefined if the Service had no endpoint to go to. */
   readonly reachesNode?: boolean | undefined;
   readonly count: number;
   /** The version that answered. Undefined if the requests failed. */
