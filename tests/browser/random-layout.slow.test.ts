@@ -94,6 +94,8 @@ async function play(
   let { controls } = await settledSurvey(page);
   for (let count = 0; count < total; count++) {
     const step = first[count] ?? (await nextStep(page, controls, pick, touch));
+    // A replay that an earlier step asked for must not count as a rewind by Back or Forward.
+    if (step.kind === 'history') await page.locator('#root .progress').waitFor({ state: 'detached' });
     const before = await whereabouts(page);
     lines.push(step.line);
     const errors: string[] = [];

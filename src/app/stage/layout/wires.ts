@@ -6,6 +6,9 @@ import type { Workers } from './workers.ts';
 /** The points of a connection, from the API server to its client. */
 export type Wire = readonly Point[];
 
+/** The room at a node's right end for its zone's power button, in pixels. */
+const BESIDE_POWER = 28;
+
 /** All wires, by the ID of the card, node or zone that they lead to. */
 export function wiresOf(
   { bar, cardWires, frame }: ControlPlane,
@@ -29,8 +32,8 @@ export function wiresOf(
 function nodeWire(bar: Rect, turn: number, node: Rect, inFirstRow: boolean, gap: number, labelEnd = 0): Wire {
   // In the middle of a card with two columns of pods, it would seem to continue a Service's wire.
   const offCenter = node.width >= 176 && node.width < 400 ? Math.round(node.x + node.width * 0.62) : 0;
-  if (inFirstRow)
-    return wireFrom(bar, Math.max(wireX(bar, node), offCenter, labelEnd + 8), [bottomOf(bar), turn, node.y]);
+  const x = Math.max(wireX(bar, node), offCenter, labelEnd + 8);
+  if (inFirstRow) return wireFrom(bar, Math.min(x, rightOf(node) - BESIDE_POWER), [bottomOf(bar), turn, node.y]);
   const y = node.y + 14;
   return [...wireFrom(bar, node.x - gap / 2, [bottomOf(bar), turn, y]), { x: node.x, y }];
 }

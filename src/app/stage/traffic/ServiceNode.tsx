@@ -95,9 +95,8 @@ export const ServiceNode = memo(function ServiceNode({
   const role = useRole(key, hasAddress && (dead === 0 || width >= 700));
   const counted = record ? t('service.endpoints', { ready: ready.length, total: all.length }) : t('service.missing');
   const element = useDescription<HTMLDivElement>(isAlias ? role! : counted);
-  const failing = useContext(TrafficContext)
-    .calls.filter(({ to, fails }) => fails && to === key)
-    .map(({ from }) => t('service.callFails', { from: nameIn(from), to: nameIn(key) }));
+  const calls = useContext(TrafficContext).calls.filter(({ to, fails }) => fails && to === key);
+  const failing = calls.map(({ from }) => t('service.callFails', { from: nameIn(from), to: nameIn(key) }));
   const { namespace } = splitObjectKey(key);
   const name = width >= 400 && namespace !== 'default' && !label.includes('.') ? `${label}.${namespace}` : label;
   const free = width - PADDING - textWidth(name);
@@ -115,7 +114,8 @@ export const ServiceNode = memo(function ServiceNode({
       {...useHover(key)}
       className={classNames(
         'card service',
-        ((!isAlias && dead === ready.length) || (failing.length > 0 && dead === 0)) && 'service--bad',
+        ((!isAlias && dead === ready.length) || calls.some(({ from }) => !from.startsWith('services/'))) &&
+          'service--bad',
         !record && 'service--missing',
         selected && 'is-selected',
         highlighted && 'is-highlighted',
