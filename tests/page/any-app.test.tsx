@@ -106,3 +106,19 @@ test('a local volume is drawn inside its node', async () => {
   await run('delete pod notes', 60);
   expect(await find('group', 'minikube')).toContainElement(await find('group', 'Disk data'));
 }, 60_000);
+
+test('a challenge draws no arrows, disks or CoreDNS, and a lesson leaves out the Services that work', async () => {
+  const { app, run } = await open();
+  act(() => store().settings.setState({ instruments: false }));
+  act(() => store().highlight.setState({ previousSlideUs: 0 }));
+  await app.wait(1_000);
+  expect(services()).toEqual(['web 2']);
+  act(() => store().highlight.setState({ previousSlideUs: undefined }));
+  await run({ type: 'behavior', behaviors: [{ workload: 'default/web', image: 'nginx', calls: ['http://api'] }] }, 10);
+  await run({ type: 'fault', fault: 'power-off', target: 'control-plane' }, 60);
+  const clues = () => ['.call--fails', '.disk', '.dns-pods'].map((selector) => all(selector).length);
+  expect(clues()).toEqual([1, 1, 1]);
+  act(() => store().concealment.set({ seed: store().playback.getState().seed, fromUs: 0 }));
+  await app.wait(1_000);
+  expect([clues(), arrows()]).toEqual([[0, 0, 0], []]);
+}, 60_000);

@@ -133,7 +133,9 @@ function serviceCalls(world: World, all: readonly WorkloadCall[], entrances: rea
 export function stageCalls(source: Source, atUs: number, selected = ''): StageCalls {
   const { world, session } = source;
   const callers = callersOf(world);
-  const all = [...reportedCalls(source, atUs, callers), ...listedCalls(source, atUs, callers)];
+  const reported = reportedCalls(source, atUs, callers);
+  const silent = callers.filter(({ key }) => !reported.some(({ from, isDeclared }) => isDeclared && from === key));
+  const all = [...reported, ...listedCalls(source, atUs, silent)];
   const isSelected = (pod: string): boolean =>
     pod === selected || (!!world.object(pod) && topOwnerKeyOf(world, world.object(pod)!) === selected);
   const matters = (key: string): boolean =>
