@@ -86,10 +86,8 @@ export const pendingHeightIn = (cardHeight: number, isClosed = false): number =>
   cardHeight < 64 && !isClosed ? 0 : cardHeight < 72 ? 20 : Math.max(clamp(cardHeight - 74, 26, 52), cardHeight - 90);
 
 /** A level of detail. */
-interface Level extends WorkerLevel {
+interface Level extends WorkerLevel, Pick<TrafficInput, 'hasFewServices'> {
   readonly folded: boolean;
-  /** See `TrafficInput`. */
-  readonly hasFewServices?: boolean;
   /** Whether nodes are side by side even on a phone, which takes less height. */
   readonly hasColumns?: boolean;
   /** The space around the API server, if it gets more than usual. */
