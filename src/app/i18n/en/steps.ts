@@ -124,7 +124,8 @@ export const steps = {
   step: {
     traffic_one: '**Users** send {{count}} request per second',
     traffic_other: '**Users** send {{count}} requests per second',
-    replicaset_created: '**Deployment controller** creates a ReplicaSet',
+    replicaset_created_one: '**Deployment controller** creates a ReplicaSet',
+    replicaset_created_other: '**Deployment controller** creates {{count}} ReplicaSets',
     replicaset_up: '**Deployment controller** scales {{which}} up to {{replicas}}',
     replicaset_down: '**Deployment controller** scales {{which}} down to {{replicas}}',
     created: '**{{controller}}** creates {{pods}}',

@@ -122,7 +122,8 @@ export const steps: Translation<typeof english> = {
   step: {
     traffic_one: '**사용자**가 초당 요청 {{count}}건 전송',
     traffic_other: '**사용자**가 초당 요청 {{count}}건 전송',
-    replicaset_created: '**디플로이먼트 컨트롤러**가 레플리카셋 생성',
+    replicaset_created_one: '**디플로이먼트 컨트롤러**가 레플리카셋 {{count}}개 생성',
+    replicaset_created_other: '**디플로이먼트 컨트롤러**가 레플리카셋 {{count}}개 생성',
     replicaset_up: '**디플로이먼트 컨트롤러**가 {{which}}을(를) {{replicas}}개로 확장',
     replicaset_down: '**디플로이먼트 컨트롤러**가 {{which}}을(를) {{replicas}}개로 축소',
     created: '**{{controller}}**이(가) {{pods}} 생성',

@@ -57,6 +57,8 @@ const LEAST: readonly StepKind[] = [
   'started',
 ];
 
+const OF_NEW_PODS = /^(scheduled|started|ready|stuck|finished|listed)$/;
+
 export const isOmitted = (action: ActionRecord, kind: StepKind): boolean =>
   OMITTED[action.kind]?.includes(kind) === true;
 
@@ -79,11 +81,21 @@ function isListed(action: ActionRecord, { kind, count, params, atUs }: ActionSte
 export const isBlocked = ({ wait }: ActionRecord): boolean =>
   wait !== undefined && (wait.obstacle !== undefined || /^(budget|repair)$/.test(wait.kind));
 
+/** The steps that new pods went through come after the last step that creates one of the pods that they count. */
+function inCausalOrder(steps: ActionStep[]): ActionStep[] {
+  const created = steps.findLast(({ kind }) => kind === 'created');
+  if (!created) return steps;
+  const early = steps.slice(0, steps.indexOf(created)).filter(({ kind }) => OF_NEW_PODS.test(kind));
+  if (early.every(({ untilUs }) => untilUs < created.atUs)) return steps;
+  const moved = early.map((step) => ({ ...step, atUs: created.atUs, untilUs: Math.max(step.untilUs, created.atUs) }));
+  return steps.flatMap((step) => (step === created ? [step, ...moved] : early.includes(step) ? [] : step));
+}
+
 /** The record's steps that the list shows. A step that can't happen always gets the last place. */
 export function listedSteps(action: ActionRecord): ActionStep[] {
   if (action.kind === 'fault') return [];
   const room = MAX_STEPS - Number(isBlocked(action));
-  let steps = action.steps.filter((step) => isListed(action, step));
+  let steps = inCausalOrder(action.steps.filter((step) => isListed(action, step)));
   // A result's headline gives the time of the last step.
   const last = action.result && steps.at(-1);
   for (const kind of LEAST)
