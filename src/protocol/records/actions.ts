@@ -189,8 +189,9 @@ export interface LostPod {
 }
 
 /**
- * What one command or fault caused. A command that changed nothing has no record. `result` is set once and ends the
- * steps. The record closes when the requests that were under way have ended too, and then never changes.
+ * What one command or fault caused. A command that changed nothing has no record. It closes when its steps and the
+ * requests that were under way have ended, and then never changes. It gets its `result` at that time, except for a
+ * `fault` or a `node-repair`, which gets it after its last step.
  */
 export interface ActionRecord {
   /** Counts up from 1. It's also the key in the `actions` table. */

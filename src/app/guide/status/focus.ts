@@ -43,7 +43,8 @@ export function isRepairing(action: ActionRecord | undefined, { actions }: Statu
 }
 
 export const areUsersFailing = ({ users }: StatusFacts): boolean => users === 'failing' || users === 'down';
-const isProgressing = ({ result, wait }: ActionRecord): boolean => !result && !wait?.obstacle;
+const isProgressing = ({ result, wait }: ActionRecord): boolean =>
+  !result && !wait?.obstacle && wait?.kind !== 'requests';
 
 /** The action whose steps are listed, unless the user has picked one. */
 function actionInFocus(facts: StatusFacts, problems: readonly KnownProblem[]): ActionRecord | undefined {

@@ -119,6 +119,7 @@ const isStuck = (action: ActionRecord): boolean =>
 /** Whether the list ends with the step that the action waits for. It doesn't if that only repeats an earlier one. */
 export function listsWait(action: ActionRecord): boolean {
   if (!action.wait || action.kind === 'fault' || isStuck(action)) return false;
+  if (action.wait.kind === 'requests' && action.kind !== 'node-failure') return false;
   const awaited = AWAITED[action.wait.kind];
   return isBlocked(action) || !((awaited && stepOf(action, awaited)) || listedSteps(action).length === MAX_STEPS);
 }

@@ -123,7 +123,7 @@ function situationOf(facts: StatusFacts, language: Language) {
     return { title: t('spike.title', { rate: start.command.requestsPerSecond }), text };
   }
   const { topic, title, text, action } = chooseStatus(facts, language);
-  const isOver = topic === 'action' && (action?.result?.atUs ?? Infinity) < facts.nowUs - RESULT_US;
+  const isOver = topic === 'action' && (action?.closedUs ?? Infinity) < facts.nowUs - RESULT_US;
   if (topic === 'summary' || isOver) return { title: t('quiet.title'), text: t('quiet.text') };
   const content = action && <Steps {...stepListOf(action, facts, language)} />;
   return { title, text, timeline: content ? [{ kind: 'figure', content } as const] : [] };

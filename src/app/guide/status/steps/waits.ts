@@ -106,12 +106,13 @@ function replacingTitle(action: ActionRecord, lost: number, voice: Voice): strin
 export function waitWords(action: ActionRecord, facts: StatusFacts, voice: Voice): Words {
   const { wait, kind, steps } = action;
   if (wait?.obstacle) return { title: say(voice, `blocked.title.${wait.obstacle}`, valuesOf(action, wait, voice)) };
-  const isQuick = !wait || QUICK.test(wait.kind);
+  const isQuick = !wait || QUICK.test(wait.kind) || (wait.kind === 'requests' && kind !== 'node-failure');
   const lost = kind === 'node-failure' && isQuick && (stepOf(action, 'evicted') ?? stepOf(action, 'stopped'));
   if (lost) return { title: replacingTitle(action, lost.count, voice), text: usersSentence(facts, voice.language) };
   // A rollout goes through its waits again for each pod.
   const hasLasted =
-    !kind.startsWith('roll') && facts.nowUs > Math.max(...steps.map(({ untilUs }) => untilUs)) + SLOW_US;
+    (!kind.startsWith('roll') || wait?.kind === 'requests') &&
+    facts.nowUs > Math.max(...steps.map(({ untilUs }) => untilUs)) + SLOW_US;
   if (!wait || (isQuick && !hasLasted)) {
     const values = { name: subjectOf(action, voice), defaultValue: say(voice, 'progress.other') };
     return { title: sayOf(action, voice, `progress.${kind.startsWith('roll') ? 'rollout' : kind}`, values) };

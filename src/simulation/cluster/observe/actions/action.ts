@@ -16,6 +16,8 @@ import { Losses } from './losses.ts';
 /** A record names this many objects or actors in one list, and counts the rest. */
 export const MAX_NAMED = 12;
 
+const COUNTING: ActionWait = { kind: 'requests', objects: [], count: 0 };
+
 /** One occurrence of a step. */
 export interface Effect {
   readonly kind: StepKind;
@@ -166,9 +168,12 @@ export class Action {
     }
   }
 
-  /** The record as of now. `closedUs` closes it. */
+  /** The record as of now. `closedUs` closes it. Until then, it holds back a result that failed requests would add to. */
   record(closedUs?: number): ActionRecord {
-    const { id, atUs, kind, subjects, params, isShared, wait, result, requests } = this;
+    const { id, atUs, kind, subjects, params, isShared, requests } = this;
+    // A plain fault's result only says what was done, and that of a node's repair has no requests.
+    const isCounting = this.result && closedUs === undefined && kind !== 'fault' && kind !== 'node-repair';
+    const [result, wait] = isCounting ? [undefined, COUNTING] : [this.result, this.wait];
     const steps = [...this.steps.values()].map(({ step }) => step);
     const lost = this.losses.list();
     const hasRequests = closedUs !== undefined && requests.answered + requests.failed > 0;

@@ -50,6 +50,8 @@ export class Ledger {
   queuedUs = -Infinity;
   /** When the users' requests were last counted. */
   talliedUs = -Infinity;
+  /** When that count last found a slow request that hadn't ended. */
+  unansweredUs = -Infinity;
   /** A large cluster's pods and nodes aren't followed. */
   readonly isLarge: boolean;
   lastId = 0;

@@ -1,5 +1,6 @@
 // Counts the users' requests during each action.
 import type { TallyRecord } from '../../../../protocol/index.ts';
+import { SECOND_US } from '../../../../protocol/time.ts';
 import type { Action } from './action.ts';
 import type { Ledger } from './ledger.ts';
 
@@ -17,8 +18,9 @@ const isRisky = ({ riskUs }: Action): boolean => riskUs > -Infinity;
 const isOverBefore = (other: Action, { kind, atUs }: Action): boolean =>
   kind === 'node-failure' && (other.result?.atUs ?? Infinity) <= atUs;
 
-export function countRequests(ledger: Ledger, { atUs, answered, failed, example }: TallyRecord): void {
+export function countRequests(ledger: Ledger, { atUs, answered, failed, waiting, example }: TallyRecord): void {
   ledger.talliedUs = atUs;
+  if (waiting) ledger.unansweredUs = atUs;
   const risky = [...ledger.unclosed].filter(isRisky);
   for (const action of ledger.unclosed) {
     const before = action.requests;
@@ -43,9 +45,13 @@ export function countRequests(ledger: Ledger, { atUs, answered, failed, example 
 }
 
 /** When the requests that the action can have affected have ended, in virtual µs. */
-export function requestsEndUs({ talliedUs }: Ledger, { atUs, result, requests, riskUs, lastUs }: Action): number {
+export function requestsEndUs({ talliedUs, unansweredUs }: Ledger, action: Action): number {
+  const { kind, atUs, result, requests, riskUs, lastUs } = action;
   if (result?.outcome === 'superseded' || result?.outcome === 'dropped') return 0;
   const { lastFailedUs = -Infinity } = requests;
   if (talliedUs < atUs - QUIET_US) return 0;
-  return Math.max(riskUs + TIMEOUT_US, Math.min(lastFailedUs + QUIET_US, lastUs + TIMEOUT_US));
+  // A request that will time out is slow first. After a fault, requests can go astray for much longer.
+  const isAnswered =
+    talliedUs >= Math.max(riskUs + QUIET_US, unansweredUs + SECOND_US) && !/^(node-failure|fault)$/.test(kind);
+  return Math.max(isAnswered ? 0 : riskUs + TIMEOUT_US, Math.min(lastFailedUs + QUIET_US, lastUs + TIMEOUT_US));
 }
