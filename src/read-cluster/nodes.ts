@@ -5,6 +5,7 @@ import { groupBy, memoized } from '../protocol/collections.ts';
 import { type Condition, conditionOf } from './objects.ts';
 import type { Tone } from './pod-status.ts';
 import type { World } from '../world/world.ts';
+import { OUT_OF_SERVICE_TAINT } from './obstacles.ts';
 
 export const GPU = 'nvidia.com/gpu';
 
@@ -68,6 +69,9 @@ export const isNodeLost = (machine: MachineRecord | undefined, health: NodeHealt
   machine?.powered === false || health.status === 'Unknown';
 
 export const isCordoned = (node: ObjectRecord | undefined): boolean => node?.object.spec?.unschedulable === true;
+
+export const isOutOfService = (node: ObjectRecord | undefined): boolean =>
+  ((node?.object.spec?.taints ?? []) as readonly { key: string }[]).some(({ key }) => key === OUT_OF_SERVICE_TAINT);
 
 /** Whether a machine exists and has power. Its Node can stay Ready for a while without power. */
 export const hasPower = (world: World, name: string): boolean => world.get('machines', name)?.powered === true;

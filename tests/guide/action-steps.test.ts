@@ -410,9 +410,9 @@ test('the time of a recovery stays the same while the autoscaler goes on', async
 
 test('two failures have one total, and the wait names the Service that has no pod left', async () => {
   const { play, store } = await open();
-  const { said, footer } = await play(fault('power-off', 'node-1'), 5, fault('power-off', 'node-3'), 100);
+  const { said, footer } = await play(fault('power-off', 'node-1'), 5, fault('stop', 'node-3/kubelet'), 100);
   expect(said).toContain('cart has no Ready pod');
-  expect(footer).toMatchObject({ quiet: { label: 'Power on 2 nodes' }, sign: { count: 1, isUrgent: true } });
+  expect(footer).toMatchObject({ quiet: { label: 'Repair all' }, sign: { count: 1, isUrgent: true } });
   const { headline, status } = await play(330);
   const total = store.tallies.between(0, Infinity).reduce((sum, { failed }) => sum + failed, 0);
   expect(headline.title).toBe(`${total.toLocaleString('en')} requests failed in all.`);

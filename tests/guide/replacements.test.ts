@@ -30,7 +30,7 @@ test("a replacement that fits on no node isn't counted as starting, or said to h
   const said = (await follow('node-failure', 15)).join('\n');
   expect((await kubectl('get pods')).match(/Pending/g)).toHaveLength(1);
   expect(said.match(/starts \d replacements/g)).toEqual(['starts 2 replacements', 'starts 3 replacements']);
-  expect(said).toMatch(/1 pod is Pending because no node can run it\. $/);
+  expect(said).toMatch(/There is no room for `shop-\w+`\. [^\n]*$/);
   expect(said).not.toMatch(/IP address|new name/);
 });
 

@@ -30,9 +30,10 @@ export type StepKind =
   | 'traffic'
   /** A Deployment's ReplicaSet was created or resized. */
   | 'replicaset'
-  /** A pod's life. `stuck`: its image can't be pulled, or its container keeps exiting. */
+  /** A pod's life. `attached`: its disk was attached to its node. `stuck`: its image can't be pulled, or its container keeps exiting. */
   | 'created'
   | 'scheduled'
+  | 'attached'
   | 'started'
   | 'ready'
   | 'stuck'
@@ -97,10 +98,12 @@ export interface ActionStep {
 export type WaitKind =
   | 'controller'
   | 'schedule'
+  | 'attach'
   | 'start'
   | 'ready'
   | 'finish'
   | 'stop'
+  | 'confirm'
   | 'endpoints'
   | 'balancer'
   | 'budget'
@@ -123,6 +126,8 @@ export type WaitKind =
 /**
  * Why a step can't happen: a component, the pod's `node` or its container `runtime` is down, the pod fits nowhere, its
  * image can't be pulled, its container keeps exiting or can't be created, or the API server refuses to create it.
+ * After a node's failure, the end of its pod is `unconfirmed`, it still has a `disk`, evictions are `paused`, or the
+ * failure is `tolerated` for good.
  */
 export type ActionObstacle =
   | 'kube-apiserver'
@@ -135,7 +140,11 @@ export type ActionObstacle =
   | 'image'
   | 'crash'
   | 'config'
-  | 'refused';
+  | 'refused'
+  | 'unconfirmed'
+  | 'disk'
+  | 'paused'
+  | 'tolerated';
 
 /** The step that an open action needs next. */
 export interface ActionWait {
@@ -147,6 +156,12 @@ export interface ActionWait {
   /** When a timer ends the wait, in virtual µs. */
   readonly dueUs?: number;
 }
+
+/**
+ * A node's pod: a Job `gaveUp` on it, its replacement has `kept` or `emptied` its data or has to `rerun` a Job's work,
+ * or it stays there as a `daemon`.
+ */
+export type Fate = 'gaveUp' | 'emptied' | 'kept' | 'rerun' | 'daemon';
 
 export interface ActionResult {
   /**
@@ -165,8 +180,10 @@ export interface ActionResult {
   readonly pods: number;
   /** The pods that were created for it and became Ready. */
   readonly newPods: number;
-  /** The lost pods that nothing replaces: those without a controller, and a StatefulSet's on a silent node. */
-  readonly unreplaced: readonly { readonly key: string; readonly isStateful: boolean }[];
+  /** The keys of the first few lost pods that had no controller. */
+  readonly unreplaced: readonly string[];
+  /** The key of the first object with each fate. */
+  readonly fates: Readonly<Partial<Record<Fate, string>>>;
 }
 
 /** The users' requests that ended between an action and the closing of its record. */

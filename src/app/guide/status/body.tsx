@@ -6,8 +6,8 @@ import { lazy } from '../../ui/lazy.tsx';
 import { compact, paragraphs, type Block } from '../document/model.ts';
 import { isOwnNamespaceEmpty } from './choose.ts';
 import type { StatusDocument } from './model.ts';
-import { outOfServiceOffer } from './out-of-service.ts';
-import { endingOf, stopActions } from './rewinds.ts';
+import { confirmation, reinstatement } from './footer/remedy.ts';
+import { stopActions } from './rewinds.ts';
 import { stepListOf, toldAction, type Situation } from './situation.ts';
 import { changesOf, winningDrain } from './zero/words.ts';
 
@@ -39,14 +39,14 @@ function solutionOf({ facts: { retry }, language }: Situation): StatusDocument['
 }
 
 /** Kubernetes' own message about a problem, and the command that shows more. The footer has the one that fixes it. */
-function evidenceOf({ problem, load, action, hasPanels, facts }: Situation): Block[] {
+function evidenceOf(situation: Situation): Block[] {
+  const { problem, load, hasPanels, facts, language } = situation;
   if (!hasPanels) return [];
   const offers = problem?.offers.filter(
     (block) => block.kind !== 'actions' && !(block.kind === 'command' && problem.fix && block.line === problem.undo),
   );
-  const isStateful = !facts.isPast && action?.result?.unreplaced.some((pod) => pod.isStateful);
-  const node = isStateful && endingOf(action)?.node;
-  return compact<Block>(...(offers ?? []), !!load?.line && command(load.line), !!node && outOfServiceOffer(node));
+  const remedy = facts.isPast ? undefined : (confirmation(situation) ?? reinstatement(language));
+  return compact<Block>(remedy && command(remedy.line), ...(offers ?? []), !!load?.line && command(load.line));
 }
 
 /**

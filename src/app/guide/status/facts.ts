@@ -11,6 +11,7 @@ import { nodeFailureOf } from '../../../read-cluster/node-failure.ts';
 import type { Outage } from '../../../read-cluster/outage.ts';
 import { readOutages } from '../../kit/failures/useOutage.ts';
 import { failingShare, RECENT_US, requestOutcomesOf } from '../../kit/traffic/request-outcomes.ts';
+import { stallOf, type Stall } from '../../kit/steps/stalls.ts';
 import { shownTrips } from '../../kit/steps/travelers.ts';
 import { actionsOf, isJustImported } from '../../state/queries/actions.ts';
 import { currentNamespace, isPast, isWorthSkipping, viewUs, type Store } from '../../state/index.ts';
@@ -64,6 +65,8 @@ export interface StatusFacts {
   /** The requests that failed in each outage that had several causes, by the ID of its last action. */
   readonly outageTotals?: ReadonlyMap<number, number>;
   readonly silentNodes?: readonly SilentNode[];
+  /** Why a recovery is stuck, by its action's ID. */
+  readonly stalls?: ReadonlyMap<number, Stall>;
   /** The latest decision that belongs to no action, if it is recent. */
   readonly news?: MarkRecord | undefined;
   /** The user's first write is traveling to etcd, so its action has no record yet. */
@@ -138,6 +141,7 @@ export function readFacts(store: Store, given: Pick<StatusFacts, 'exploring' | '
     actions,
     outageTotals: outageTotals(store.tallies, actions),
     silentNodes,
+    stalls: stallsOf(store, actions),
     emptiedServices: emptiedServicesOf(store, actions),
     isSending: isSending(store, nowUs),
     news: newsOf(
@@ -211,6 +215,14 @@ function silentNodesOf(
       return { node, dueUs, graceUs, deadEndpoints: deadOn(node) };
     })
     .sort((a, b) => a.dueUs - b.dueUs);
+}
+
+/** The diagnosis knows what a cluster autoscaler does about pods that fit nowhere. */
+function stallsOf({ world, topology }: Store, actions: readonly ActionRecord[]): Map<number, Stall> {
+  const isOwn = ({ wait }: ActionRecord): boolean =>
+    wait?.obstacle !== 'unschedulable' || !topology.getState()?.autoscaler;
+  const stalls = actions.filter(isOwn).map((action) => [action.id, stallOf(world, action)] as const);
+  return new Map(stalls.flatMap(([id, stall]) => (stall ? [[id, stall] as const] : [])));
 }
 
 const emptiedServicesOf = ({ world }: Store, actions: readonly ActionRecord[]): string[] =>

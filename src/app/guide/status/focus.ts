@@ -1,6 +1,7 @@
 // Decides which action and which problem the status is about. `choose.ts` then chooses the headline.
 import type { ActionRecord } from '../../../protocol/index.ts';
-import { stepOf } from '../../kit/steps/names.ts';
+import { isOfService, stepOf } from '../../kit/steps/names.ts';
+import { isUnowned } from '../../kit/steps/steps.ts';
 import type { Diagnosis, KnownProblem } from './diagnosis/diagnoser.ts';
 import type { StatusFacts } from './facts.ts';
 import { isOneOf } from '../../../protocol/collections.ts';
@@ -34,6 +35,13 @@ export function concerns({ keys, cause }: KnownProblem, action: ActionRecord): b
   return keys.some((key) => own.includes(key));
 }
 
+/** Like `concerns`, with the Services that lost pods. A repair or a taint takes over pods without having those steps. */
+const affects = (action: ActionRecord, problem: KnownProblem): boolean =>
+  concerns(problem, action) ||
+  (action.kind === 'node-failure'
+    ? problem.keys.some((key) => stepOf(action, 'unlisted')?.related.includes(key))
+    : problem.failsRequests);
+
 /** Whether the action is a repair, and a node is on its way back. Starting a component may be part of that. */
 export function isRepairing(action: ActionRecord | undefined, { actions }: StatusFacts): boolean {
   const isStarting = actions.some(({ kind, result }) => kind === 'start' && !result);
@@ -56,8 +64,26 @@ function actionInFocus(facts: StatusFacts, problems: readonly KnownProblem[]): A
   return facts.exploring && action?.result ? undefined : action;
 }
 
+/** What is wrong with a workload and its Service for as long as a failed node's pods have no working replacements. */
+const AFTERMATH = /^(noEndpoints|selector|podStopped|volume|claim|resources|unhealthyNodes|unschedulable|taint)$/;
+
+/** Whether an action says by itself why its pods are missing, or is bringing them back. */
+function explainsLoss(action: ActionRecord, { stalls }: StatusFacts): boolean {
+  const isRecovery = /^node-(failure|repair)$/.test(action.kind) || isOfService(action);
+  return (
+    stalls?.has(action.id) ||
+    ((isRecovery || !!stepOf(action, 'attached')) && ((!action.result && !action.wait?.obstacle) || isUnowned(action)))
+  );
+}
+
 /** Whether the headline of an outage, or the steps of an action on a node, tell of a problem already. */
-function isTold(problem: KnownProblem, action: ActionRecord | undefined, { outage, actions }: StatusFacts) {
+function isTold(problem: KnownProblem, action: ActionRecord | undefined, facts: StatusFacts) {
+  const { outage, actions } = facts;
+  const losses = actions.filter((one) => (one === action || !one.result) && explainsLoss(one, facts));
+  const isOfNodes =
+    problem.isNodeFailure || (problem.cause === 'powerOff' && losses.some(({ wait }) => wait?.obstacle));
+  const isAftermath = isOfNodes || (AFTERMATH.test(problem.cause) && !problem.mistake);
+  if (!outage && isAftermath && losses.some((one) => affects(one, problem))) return true;
   if (!problem.isNodeFailure) return problem.isOutage;
   if (!problem.failsRequests && problem.keys.includes(`nodes/${outage?.actor.split('/')[0]}`)) return true;
   // An outage is the headline before any open action but the listed one, and mustn't hide why requests fail.

@@ -7,6 +7,7 @@ export { mechanism } from './mechanism.ts';
 export { next } from './next.ts';
 export { notices } from './notices.ts';
 export { results } from './results.ts';
+export { stalls } from './stalls.ts';
 export { shell } from './shell.ts';
 export { stage } from './stage.ts';
 export { status } from './status.ts';

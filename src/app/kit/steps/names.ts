@@ -82,6 +82,13 @@ export function faultTargetOf(action: ActionRecord, voice: Voice): string {
   return isKubelet ? processesIn(actors, voice) : subjectOf(action, voice);
 }
 
+/** Adds the nodes that were down already to a text about a node's failure. */
+export const withEarlier = ({ params: { after } }: ActionRecord, text: string, voice: Voice): string =>
+  after === undefined ? text : say(voice, 'after', { text, nodes: nodesIn(String(after).split(','), voice) });
+
+/** Whether an action adds or removes a node's out-of-service taint. */
+export const isOfService = ({ params }: ActionRecord): boolean => /^(in|out-of)-service$/.test(String(params['verb']));
+
 /** Whether the user asked for a rollback. Any other command that leads to an earlier template is told as a rollout. */
 export const isUndo = ({ kind, line = 'undo' }: ActionRecord): boolean =>
   kind === 'rollback' && /\b(undo|rollback)\b/.test(line);
@@ -97,7 +104,8 @@ export function actionName(action: ActionRecord, voice: Voice, before?: ActionRe
   const { fault, verb, from, to, objectKind, isStorm, wholeZone } = params;
   if (kind === 'fault') return undefined;
   if (fault !== undefined && isStorm) return faultSentenceOf(action, voice).slice(0, -1);
-  if (fault !== undefined) return say(voice, `name.${fault}`, { name: wholeZone ?? faultTargetOf(action, voice) });
+  if (fault !== undefined)
+    return withEarlier(action, say(voice, `name.${fault}`, { name: wholeZone ?? faultTargetOf(action, voice) }), voice);
   const name = subjectOf(action, voice);
   if (kind.startsWith('roll') && !isUndo(action))
     return say(voice, 'name.rollout', { name, context: rolloutVariant(action) });

@@ -12,7 +12,7 @@ import { SECOND_US } from '../../../protocol/time.ts';
 import { clockText, formatDuration } from '../../i18n/index.ts';
 import { amountsOf } from './autoscaling.ts';
 import { controllerIn, faultSentenceOf, faultTargetOf, nodesIn, podsIn, processesIn, say, serviceIn } from './names.ts';
-import { isUndo, stepOf, subjectOf, type Voice } from './names.ts';
+import { isOfService, isUndo, stepOf, subjectOf, withEarlier, type Voice } from './names.ts';
 
 /** An item of the list "What happened". */
 export interface ListedStep {
@@ -51,13 +51,14 @@ const LEAST: readonly StepKind[] = [
   'collected',
   'spread',
   'reported',
+  'untainted',
   'stopped',
   'listed',
   'unlisted',
   'started',
 ];
 
-const OF_NEW_PODS = /^(scheduled|started|ready|stuck|finished|listed)$/;
+const OF_NEW_PODS = /^(scheduled|attached|started|ready|stuck|finished|listed)$/;
 
 export const isOmitted = (action: ActionRecord, kind: StepKind): boolean =>
   OMITTED[action.kind]?.includes(kind) === true;
@@ -65,7 +66,8 @@ export const isOmitted = (action: ActionRecord, kind: StepKind): boolean =>
 function isListed(action: ActionRecord, { kind, count, params, atUs }: ActionStep): boolean {
   if (isOmitted(action, kind)) return false;
   const has = (other: StepKind): boolean => stepOf(action, other) !== undefined;
-  const isAboutService = action.kind === 'expose' || action.kind === 'change' || action.kind === 'start';
+  const isAboutService =
+    action.kind === 'expose' || (action.kind === 'change' && !isOfService(action)) || action.kind === 'start';
   if (kind === 'rules') return isAboutService || (action.kind === 'create' && !has('created'));
   if (kind === 'listed') return count > 0 || action.kind === 'expose';
   // Being added to a Service implies being Ready.
@@ -75,6 +77,9 @@ function isListed(action: ActionRecord, { kind, count, params, atUs }: ActionSte
   // Only earlier steps count, so that this one doesn't leave the list again.
   const had = (other: StepKind): boolean => (stepOf(action, other)?.atUs ?? Infinity) <= atUs;
   if (kind === 'removed') return !had('created');
+  // While one pod holds the recovery up, the others' last steps would crowd out the reason.
+  const isHeld = action.kind === 'node-failure' && /^(confirm|attach)$/.test(action.wait?.kind ?? '');
+  if (isHeld) return kind !== 'started' && (kind !== 'scheduled' || action.wait!.kind === 'attach');
   return true;
 }
 
@@ -91,10 +96,14 @@ function inCausalOrder(steps: ActionStep[]): ActionStep[] {
   return steps.flatMap((step) => (step === created ? [step, ...moved] : early.includes(step) ? [] : step));
 }
 
+/** Whether the list ends by saying that nothing replaces a pod. */
+export const isUnowned = ({ kind, result }: ActionRecord): boolean =>
+  kind === 'node-failure' && !!result?.unreplaced[0];
+
 /** The record's steps that the list shows. A step that can't happen always gets the last place. */
 export function listedSteps(action: ActionRecord): ActionStep[] {
   if (action.kind === 'fault') return [];
-  const room = MAX_STEPS - Number(isBlocked(action));
+  const room = MAX_STEPS - Number(isBlocked(action) || action.wait?.kind === 'evict' || isUnowned(action));
   let steps = inCausalOrder(action.steps.filter((step) => isListed(action, step)));
   // A result's headline gives the time of the last step.
   const last = action.result && steps.at(-1);
@@ -139,6 +148,7 @@ function storedText(action: ActionRecord, step: ActionStep, voice: Voice): strin
   const objects = count === 1 ? `${params['objectKind']} ${name}` : say(voice, 'objects', { count });
   const tool = params['tool'] ?? 'kubectl';
   if (kind === 'scale') return say(voice, 'stored.scale', { tool, count: params['to'] });
+  if (isOfService(action)) return say(voice, `stored.${params['verb']}`, { tool });
   if (/^(cordon|drain|remove-node)$/.test(kind)) return say(voice, 'stored.cordon', { tool, name });
   const isAlone = count === 1 || /^(create|delete|delete-pod|rollout)$/.test(kind);
   const context = /^\d/.test(String(params['ip'])) ? 'ip' : params['image'] ? 'image' : undefined;
@@ -167,6 +177,8 @@ function variantOf(action: ActionRecord, step: ActionStep, voice: Voice): readon
       return [`${kind}_${params['verb']}`, { which: say(voice, `replicaSet.${replicaSetIn(action, step)}`) }];
     case 'scheduled':
       return [isByUser(step) ? 'bound' : count > 1 ? 'assigned' : kind, { nodes: nodesIn(related, voice) }];
+    case 'attached':
+      return [kind, { nodes: nodesIn(related, voice) }];
     case 'stuck':
       return [String(params['verb']), kubelets];
     case 'started':
@@ -223,7 +235,7 @@ function faultText(action: ActionRecord, voice: Voice): string {
   const defaultValue = faultSentenceOf(action, voice).slice(0, -1);
   const key = `fault.${action.params['fault']}`;
   const values = { name: faultTargetOf(action, voice), defaultValue };
-  return say(voice, action.count > 1 ? `${key}_many` : key, values);
+  return withEarlier(action, say(voice, action.count > 1 ? `${key}_many` : key, values), voice);
 }
 
 function textOf(action: ActionRecord, step: ActionStep, voice: Voice): string {
@@ -292,8 +304,9 @@ export function doneSteps(action: ActionRecord, voice: Voice): ListedStep[] {
     const { kind, actors, objects, related, messages } = step;
     const stores = kind === 'stored' || kind === 'serving' ? messages.map(({ to }) => to) : [];
     // Pods that start in several rounds, or wait for a new node, aren't all running before the next step.
-    const isSpread =
-      kind === 'started' && index < timed.length - 1 && step.untilUs > timed[index + 1]![0].atUs + 5 * SECOND_US;
+    // Nor do several nodes have to fail at once.
+    const nextUs = kind === 'fault' ? step.atUs : kind === 'started' ? timed[index + 1]?.[0].atUs : undefined;
+    const isSpread = step.untilUs > (nextUs ?? Infinity) + 5 * SECOND_US;
     const span = isSpread && `${times[index]}–${shortTime(step.untilUs - action.atUs, voice, hasMinutes)}`;
     return {
       id: idOf(step),

@@ -30,7 +30,10 @@ function outcomeOf(cargo: Cargo): readonly [StepKind, WaitKind] | undefined {
 
 /** The component that ends each wait. The other waits are for nobody that the stage draws. */
 const WAITERS: readonly (readonly [RegExp, string])[] = [
-  [/^(controller|endpoints|collect|notice|evict|untaint|metrics|stabilization)$/, 'kube-controller-manager'],
+  [
+    /^(controller|confirm|attach|endpoints|collect|notice|evict|untaint|metrics|stabilization)$/,
+    'kube-controller-manager',
+  ],
   [/^schedule$/, 'kube-scheduler'],
   [/^balancer$/, 'cloud-controller-manager'],
   [/^(start|ready|finish|stop|report)$/, 'kubelet'],

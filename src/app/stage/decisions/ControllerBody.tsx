@@ -1,5 +1,5 @@
 import { useStore } from 'zustand';
-import type { MarkRecord, ObjectRecord } from '../../../protocol/index.ts';
+import type { ActionWait, MarkRecord, ObjectRecord } from '../../../protocol/index.ts';
 import { fillIn, messagesOf, useLanguage, useTexts, type Language } from '../../i18n/index.ts';
 import { useAppStore, type World } from '../../state/index.ts';
 import { imageText } from '../desired-state/ImageField.tsx';
@@ -11,8 +11,10 @@ import { Decision, type DecisionText } from './Decision.tsx';
 import { useNews } from './useActivity.ts';
 import { useAutoscaling } from './useAutoscaling.ts';
 import { useSending, withImage } from './useSending.ts';
+import { controllerIn, podsIn, say } from '../../kit/steps/names.ts';
+import { controllerOf } from '../../../read-cluster/owners.ts';
 import { lazy } from '../../ui/lazy.tsx';
-import { isTaught, useStageValue } from '../../kit/steps/useShownAction.ts';
+import { isTaught, shownAction, useStageValue } from '../../kit/steps/useShownAction.ts';
 
 const AutoscalerDecision = lazy(() => import('./AutoscalerDecision.tsx').then((module) => module.AutoscalerDecision));
 
@@ -49,6 +51,7 @@ export function ControllerBody({ actor, role, width, height, isClosed }: BodyPro
   const autoscaling = useAutoscaling(workloads, mark);
   const sending = useSending(actor, mark);
   const isInLesson = useStageValue(isTaught);
+  const stuck = useStageValue((store) => shownAction(store, 'steps')?.wait);
   if (isClosed)
     return (
       <>
@@ -57,15 +60,19 @@ export function ControllerBody({ actor, role, width, height, isClosed }: BodyPro
       </>
     );
   if (autoscaling) return <AutoscalerDecision {...autoscaling} width={width} height={height} />;
-  const text = sending ?? (mark && { ...controllerText(mark, world, language), id: mark.id });
+  const text =
+    sending ??
+    waitingText(stuck, world, language) ??
+    (mark && { ...controllerText(mark, world, language), id: mark.id });
   if (text) {
     // What the controller compared is out of date once everything matches. Only a lesson still shows it, as past.
-    const isOutdated = !sending && matches && (isInLesson ? COMPARISON : COUNT).test(mark!.method);
+    const isPresent = text.id !== mark?.id || !!sending;
+    const isOutdated = !isPresent && matches && (isInLesson ? COMPARISON : COUNT).test(mark!.method);
     const traceHeight = hasTraces && height >= 50 ? TRACE_LINE.height + 2 : 0;
     return (
       <>
         <Decision
-          current={sending !== undefined || (current && !(isOutdated && isInLesson))}
+          current={isPresent || (current && !(isOutdated && isInLesson))}
           width={width}
           height={height - traceHeight}
           {...text}
@@ -84,6 +91,14 @@ export function ControllerBody({ actor, role, width, height, isClosed }: BodyPro
       {!hasTraces && matches && height >= 50 && <p className="component__well">✓ {t('everythingMatches')}</p>}
     </>
   );
+}
+
+/** What a controller says while it waits for the end of a pod on a failed node. */
+function waitingText(wait: ActionWait | undefined, world: World, language: Language) {
+  const pod = wait?.obstacle === 'unconfirmed' && world.object(wait.objects[0]!);
+  if (!pod) return undefined;
+  const [title, pods] = [controllerIn(controllerOf(pod)?.kind, { language }), podsIn(wait, { language })];
+  return { id: 0, title, finding: '', action: say({ language }, 'stalls:card', { pods }).replaceAll('`', '') };
 }
 
 export function controllerText(mark: MarkRecord, world: World, language: Language): DecisionText {

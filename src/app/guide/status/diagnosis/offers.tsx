@@ -13,8 +13,7 @@ import { compact, type Action, type Block } from '../../document/model.ts';
 import { lessonActions } from '../next/lesson-actions.ts';
 import type { StatusFacts } from '../facts.ts';
 import { regainNode } from '../next/try-next.ts';
-import { returnedNode } from '../out-of-service.ts';
-import { OUT_OF_SERVICE_TAINT } from '../../../../read-cluster/obstacles.ts';
+import { reinstatement } from '../footer/remedy.ts';
 import type { Explanation } from './explain.ts';
 import { mayChange, namespaceFlag, navigate, store, toView } from '../../../state/index.ts';
 import './diagnosis.css';
@@ -94,11 +93,8 @@ export function fixOf({ undo, needsNode, cause, id }: Explanation, language: Lan
     return { label: t('scaleBack', { name, replicas: count }), run: () => kubectl(line) };
   }
   const lacksNode = (needsNode || isOneOf(cause, 'cordon', 'unhealthyNodes', 'unschedulable')) && ownsCluster();
-  const node = lacksNode && returnedNode();
-  if (node)
-    return { label: t('untaint', { node }), run: () => kubectl(`kubectl taint node ${node} ${OUT_OF_SERVICE_TAINT}-`) };
   // A node that is cordoned or powered off comes before a new one.
-  const regained = lacksNode && regainNode(language);
+  const regained = lacksNode && (reinstatement(language) ?? regainNode(language));
   if (regained || !needsNode) return regained || undefined;
   return canAddNode() ? { label: t('addNode'), run: () => void runSteps([addNodeStep()]) } : undefined;
 }

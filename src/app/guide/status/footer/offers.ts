@@ -20,6 +20,7 @@ import { toldAction, type Situation } from '../situation.ts';
 import { DEMO_NODE } from '../usePullableNode.ts';
 import { isAboutRun } from '../zero/attempt.ts';
 import { keepPlaying, lessonAfterWin, zeroMenu } from '../zero/offers.ts';
+import { confirmation, deployment, reinstatement } from './remedy.ts';
 import { repairAction } from './repair.ts';
 
 type Offer = (
@@ -57,6 +58,15 @@ const fix: Offer = ({ topic, problem, otherProblems, load }) =>
       ? problem
       : undefined
   )?.fix;
+
+/** Confirming that a node is off is the remedy only if another node can then run its pod. */
+const remedy: Offer = (situation) => {
+  const { topic, action, facts, language } = situation;
+  const cause = action && facts.stalls?.get(action.id)?.cause;
+  if (topic !== 'action' || !(cause ?? action?.result)) return false;
+  if (cause === 'unconfirmed' || cause === 'disk') return confirmation(situation);
+  return reinstatement(language) ?? deployment(situation);
+};
 
 const problemActions: Offer = ({ problem, hasPanels }) =>
   hasPanels && problem?.offers.flatMap((block) => (block.kind === 'actions' ? block.actions : []));
@@ -155,6 +165,7 @@ export const OFFERS: readonly (readonly [Place, Offer])[] = [
   ['primary', lessonAfterWin],
   ['quiet', keepPlaying],
   ['primary', ({ hurry }) => hurry],
+  ['primary', now(remedy)],
   ['primary', now(fix)],
   ['primary', now(invitation)],
   ['primary', now(({ load, topic, action }) => (topic === 'load' || !action?.result) && load?.cure)],
@@ -177,6 +188,7 @@ export const OFFERS: readonly (readonly [Place, Offer])[] = [
   ['quiet', now(({ language }) => repairAction(language))],
   ['quiet', details],
   ['quiet', now(replay)],
+  ['menu', now(confirmation)],
   ['quiet', problemActions],
   ['quiet', filter],
   ['quiet', now((situation) => rewindsOf(situation).pull)],

@@ -1,5 +1,5 @@
 // An action's result in words. They come from its record alone and are in the past tense, so they stay true.
-import type { ActionRecord, ActionResult, StepKind, StormFault } from '../../../../protocol/index.ts';
+import type { ActionRecord, ActionResult, Fate, StepKind, StormFault } from '../../../../protocol/index.ts';
 import { SECOND_US } from '../../../../protocol/time.ts';
 import { formatNumber, translate } from '../../../i18n/index.ts';
 import { faultTargetName } from '../../../kit/faults/index.ts';
@@ -9,6 +9,7 @@ import type { StatusFacts } from '../facts.ts';
 import {
   faultSentenceOf,
   faultTargetOf,
+  isOfService,
   isUndo,
   nodesIn,
   podsIn,
@@ -39,15 +40,17 @@ interface Telling {
 /** Failures that end this long before the result are worth a sentence. */
 const EARLY_US = 30_000_000;
 
-function unreplacedSentences({ result, voice, t }: Telling): Sentences {
-  const about = (isStateful: boolean) => {
-    const objects = result.unreplaced.filter((pod) => pod.isStateful === isStateful).map(({ key }) => key);
-    return (
-      objects.length > 0 &&
-      t(isStateful ? 'stateful' : 'bare', { pods: podsIn({ objects, count: objects.length }, voice) })
-    );
-  };
-  return [about(false), about(true)];
+/** The most important first. */
+const FATES: readonly Fate[] = ['gaveUp', 'emptied', 'kept', 'rerun', 'daemon'];
+
+/** The lost pods that nothing replaced, and what the replacements have or lack. */
+function fateSentences({ result: { unreplaced, fates }, voice, t }: Telling): Sentences {
+  const about = (objects: readonly string[]) => ({ pods: podsIn({ objects, count: objects.length }, voice) });
+  const shown = voice.hidesNames ? [] : FATES.filter((fate) => fates[fate]);
+  return [
+    unreplaced.length > 0 && t('bare', about(unreplaced)),
+    ...shown.map((fate) => t(fate === 'kept' ? 'keptData' : fate, about([fates[fate]!]))),
+  ];
 }
 
 /** Says that the replacements are new pods, if a ReplicaSet created them. */
@@ -80,17 +83,20 @@ function failureSentences(telling: Telling, attempt: StatusFacts['retry']): Sent
   const key = failed === 0 ? 'noneFailed' : !isShared ? 'failed' : failed ? 'inAll' : 'uncounted';
   const counted = requests !== undefined && t(key, { count: failed });
   if (result.unreplaced.length > 0) {
-    const lost = { objects: result.unreplaced.map(({ key }) => key), count: result.unreplaced.length };
+    const lost = { objects: result.unreplaced, count: result.unreplaced.length };
     const title = t('unreplaced', { count: lost.count, pods: podsIn(lost, voice) });
-    return [title, ...unreplacedSentences(telling), counted];
+    return [title, ...fateSentences(telling), counted];
   }
   const isOff = /^(power-off|shutdown)$/.test(String(params['fault'])) && result.outcome === 'done';
   const { firstFailedUs = Infinity, lastFailedUs = Infinity } = requests ?? {};
   const waitedUs = Number(stepOf(action, 'tainted')?.params['seconds']) * SECOND_US;
   const waited = waitedUs > 0 && stepOf(action, 'evicted') && { wait: timeInWords(waitedUs, voice), context: 'waited' };
+  const fates = fateSentences(telling);
   const repairedUs = Number(params['repairedUs']) - atUs;
   return [
     counted,
+    // Without a count, the headline is the replacement.
+    ...(counted ? fates : []),
     key === 'inAll' && t('alongside'),
     attempt?.failed !== undefined && counted && t(attempt.first ? 'lastTime' : 'toBeat', { count: attempt.failed }),
     !isShared &&
@@ -100,7 +106,8 @@ function failureSentences(telling: Telling, attempt: StatusFacts['retry']): Sent
     result.outcome === 'repaired' && t('repaired', { time: timeInWords(repairedUs, voice) }),
     result.newPods > 0
       ? t('recovered', { count: result.newPods, ...timeOf(), ...waited })
-      : result.outcome === 'done' && t('nothingToReplace'),
+      : result.outcome === 'done' && !fates.some(Boolean) && t('nothingToReplace'),
+    ...(counted ? [] : fates),
     result.outcome === 'failed' && t('lostPods'),
     isOff && failed === 1 && result.newPods === 0 && firstFailedUs <= atUs && t('inTransit'),
   ];
@@ -117,9 +124,9 @@ function nodeSentences(telling: Telling): Sentences {
     case 'drain':
       if (refused) return [t('notDrained'), t('left', { count: refused })];
       if (!removed) return [t('cordoned'), t('cordonText')];
-      return [t('drained'), newNames(action, voice), ...unreplacedSentences(telling), t('drainText')];
+      return [t('drained'), newNames(action, voice), ...fateSentences(telling), t('drainText')];
     case 'remove-node':
-      return [t('removed'), newNames(action, voice), ...unreplacedSentences(telling)];
+      return [t('removed'), newNames(action, voice), ...fateSentences(telling)];
     case 'add-node':
       return [
         t('joined', timeOf('node-ready')),
@@ -128,12 +135,14 @@ function nodeSentences(telling: Telling): Sentences {
       ];
     default: {
       const kept = Number(action.params['pods']);
-      const pods =
-        kept > 0
+      const pods = action.params['isTainted']
+        ? t('stillTainted')
+        : kept > 0
           ? t('kept', { count: kept })
           : t(action.params['isCordoned'] ? 'cordonText' : count > 0 ? 'scheduled' : 'empty');
       return [
         stepOf(action, 'node-ready') ? t('returned', timeOf('node-ready')) : t('reported', timeOf('reported')),
+        ...fateSentences(telling),
         pods,
       ];
     }
@@ -202,7 +211,8 @@ function ownSentences(telling: Telling): Sentences {
   const found = kind === 'expose' && stepOf(action, 'listed');
   if (found) return [found.count > 0 ? t('found', { count: found.count }) : t('foundNone')];
   if (params['verb'] === 'uncordoned') return [t('uncordoned')];
-  return [...podSentences(telling), ...unreplacedSentences(telling)];
+  if (isOfService(action) && result.newPods === 0) return [t(String(params['verb']))];
+  return [...podSentences(telling), ...fateSentences(telling)];
 }
 
 /** Whether a rollout finished, and had a new pod in the Service before it deleted the last old one. */
@@ -240,7 +250,8 @@ export function resultSentences(
   const attempt = facts.retry?.fault?.id === action.id && !facts.retry.flaw ? facts.retry : undefined;
   if (action.kind === 'node-failure' && isFollowed) return compact(...failureSentences(telling, attempt));
   // The requests that fail during a repair belong to what it repairs.
-  const isRepair = action.kind === 'node-repair' || (action.kind === 'start' && action.requests?.isShared);
+  const isRepair =
+    action.kind === 'node-repair' || isOfService(action) || (action.kind === 'start' && action.requests?.isShared);
   const [failed, isShared] = isRepair ? [0, false] : [telling.failed ?? 0, action.requests?.isShared];
   const isEarly = stoppedEarly(action);
   const context = stepOf(action, 'caught-up') ? 'overload' : isEarly ? 'early' : undefined;

@@ -20,10 +20,12 @@ import {
   doneSteps,
   isBlocked,
   isOfOneNode,
+  isUnowned,
   listsWait,
   shortTime,
   type ListedStep,
 } from '../../../kit/steps/steps.ts';
+import { stallText, type Stall } from '../../../kit/steps/stalls.ts';
 
 export interface Words {
   readonly title: string;
@@ -102,10 +104,23 @@ function replacingTitle(action: ActionRecord, lost: number, voice: Voice): strin
   return say(voice, 'wait.replacing', { count: Math.max(count, 1) });
 }
 
+function stallWords(stall: Stall, voice: Voice): Words {
+  const { cause, isOff } = stall;
+  const t = (key: string): string => stallText(stall, key, voice);
+  const advice = (cause === 'unconfirmed' || cause === 'disk') && t(isOff ? 'off' : 'on');
+  return { title: t(`${cause}.title`), text: compact(t(`${cause}.text`), advice).join(' ') };
+}
+
 /** The headline of an action that has no result yet. It stays the same while quick steps follow each other. */
 export function waitWords(action: ActionRecord, facts: StatusFacts, voice: Voice): Words {
   const { wait, kind, steps } = action;
+  const stall = facts.stalls?.get(action.id);
+  if (stall) return stallWords(stall, voice);
   if (wait?.obstacle) return { title: say(voice, `blocked.title.${wait.obstacle}`, valuesOf(action, wait, voice)) };
+  if (action.params['verb'] === 'out-of-service' && !stepOf(action, 'stopped') && wait && wait.kind !== 'evict') {
+    const values = { name: subjectOf(action, voice) };
+    return { title: say(voice, 'stalls:released.title', values), text: say(voice, 'stalls:released.text') };
+  }
   const isQuick = !wait || QUICK.test(wait.kind) || (wait.kind === 'requests' && kind !== 'node-failure');
   const lost = kind === 'node-failure' && isQuick && (stepOf(action, 'evicted') ?? stepOf(action, 'stopped'));
   if (lost) return { title: replacingTitle(action, lost.count, voice), text: usersSentence(facts, voice.language) };
@@ -128,6 +143,8 @@ export function waitWords(action: ActionRecord, facts: StatusFacts, voice: Voice
 function waitText(action: ActionRecord, wait: ActionWait, facts: StatusFacts, voice: Voice): string {
   const { kind, obstacle, dueUs, objects } = wait;
   const values = valuesOf(action, wait, voice);
+  const stall = facts.stalls?.get(action.id);
+  if (stall) return stallText(stall, `${kind === 'confirm' ? 'unconfirmed' : stall.cause}.step`, voice);
   if (obstacle) return blockedText(wait, voice);
   if (kind === 'notice' && !isOfOneNode(action))
     return say(voice, 'wait.noticeNamed', { node: noticeOf(action, facts)?.node ?? nodesIn(objects, voice) });
@@ -149,6 +166,11 @@ function countdownOf(action: ActionRecord, wait: ActionWait, facts: StatusFacts,
 export function stepsOf(action: ActionRecord, facts: StatusFacts, voice: Voice): ListedStep[] {
   const { wait } = action;
   const done = doneSteps(action, voice);
+  if (isUnowned(action)) {
+    const keys = action.result!.unreplaced;
+    const text = say(voice, 'stalls:unowned', { pods: podsIn({ objects: keys, count: keys.length }, voice) });
+    return [...done, { id: 'wait', text, state: 'blocked', keys }];
+  }
   if (!wait || !listsWait(action)) return done;
   const [text, time] = [waitText(action, wait, facts, voice), countdownOf(action, wait, facts, voice)];
   return [...done, { id: 'wait', text, time, state: isBlocked(action) ? 'blocked' : 'next', keys: wait.objects }];

@@ -2,7 +2,7 @@
 import { compact } from '../../../../app/guide/document/model.ts';
 import type { KnownProblem } from '../../../../app/guide/status/diagnosis/diagnoser.ts';
 import { mistakesIn } from '../../../../diagnosis/index.ts';
-import { outOfServiceOffer } from '../../../../app/guide/status/out-of-service.ts';
+import { confirmOff } from '../../../../app/guide/status/footer/remedy.ts';
 import { type Translate, translate } from '../../../../app/i18n/index.ts';
 import { store } from '../../../../app/state/index.ts';
 import { SYSTEM_NAMESPACE } from '../../../../diagnosis/cluster.ts';
@@ -76,16 +76,16 @@ const isStateful = (pod: ObjectRecord): boolean => controllerOf(pod)?.kind === '
 /** A StatefulSet's pods that were evicted from a failed node. They get no replacement that could show a problem. */
 function unreplacedFindings({ run, language }: Evidence): Finding[] {
   const { world } = store();
-  const t = translate('results', language);
+  const t = translate('stalls', language);
   return ownObjects('pods', run).flatMap((pod) => {
-    const values = { pods: pod.object.metadata.name!, name: nodeNameOf(pod), count: 1 };
-    const node = world.object(`nodes/${values.name}`);
+    const values = { pods: pod.object.metadata.name!, node: nodeNameOf(pod) };
+    const [node, line] = [world.object(`nodes/${values.node}`), confirmOff(values.node, language)?.line];
     if (!isStateful(pod) || !isTerminating(pod) || !node || isReady(node)) return [];
     return {
-      offers: compact(outOfServiceOffer(values.name)),
+      offers: line ? [{ kind: 'command', line, run: () => store().offerLine(line, true) }] : [],
       tone: 'bad',
-      title: t('unreplaced', values),
-      text: t('stateful', values),
+      title: t('unconfirmed.title', values),
+      text: `${t('unconfirmed.text', values)} ${t(line ? 'off' : 'on')}`,
       places: placesOf([keyOf(pod)], run),
     };
   });

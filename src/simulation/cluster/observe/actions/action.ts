@@ -74,7 +74,9 @@ export class Action {
   /** Whether one of its new pods ended before it was Ready. */
   hasLostNewPod = false;
   wasOverloaded = false;
-  readonly unreplaced = new Map<string, boolean>();
+  /** The lost pods that had no controller, and those whose controller waits until they're gone. */
+  readonly unreplaced = new Set<string>();
+  readonly awaited = new Set<string>();
   /** The Ready pods and the new Services that the EndpointSlice controller has yet to see. */
   readonly unlisted = new Set<string>();
   /** The pods that kubectl has asked to evict, each with the time of its last attempt. */

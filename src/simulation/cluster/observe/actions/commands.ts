@@ -5,7 +5,8 @@ import type { KubeObject } from '../../../apimachinery/meta.ts';
 import type { SpanId } from '../../../engine/index.ts';
 import type { Action } from './action.ts';
 import type { Commit, Ledger } from './ledger.ts';
-import { isActive, isWorkload, nameOf, targetOf } from './objects.ts';
+import { isActive, isOutOfService, isTrue, isWorkload, nameOf, targetOf } from './objects.ts';
+import { takeOverStuck } from './recovery.ts';
 
 /** The command behind a request. `params` are added to its action's. */
 export interface Command {
@@ -86,6 +87,8 @@ function read(ledger: Ledger, commit: Commit): Reading {
   }
   if (resource !== 'nodes' || verb === 'created') return fallback;
   if (verb === 'deleted') return ['remove-node'];
+  if (isOutOfService(object) !== isOutOfService(before))
+    return ['change', { verb: isOutOfService(object) ? 'out-of-service' : 'in-service' }];
   if (!object!.spec?.unschedulable === !before!.spec?.unschedulable) return fallback;
   return object!.spec?.unschedulable ? ['cordon'] : ['change', { verb: 'uncordoned' }];
 }
@@ -133,6 +136,14 @@ function follow(ledger: Ledger, action: Action, commit: Commit, kind: ActionKind
   if (resource === 'nodes') {
     const isTainted = !deepEqual(object?.spec?.taints, before?.spec?.taints);
     if (kind !== 'change' || isTainted) action.nodes.add(nameOf(key));
+    // The taint has its effect on a node that isn't Ready, and its removal on one that is.
+    if (
+      object &&
+      before &&
+      isOutOfService(object) !== isOutOfService(before) &&
+      isOutOfService(before) === isTrue(object, 'Ready')
+    )
+      takeOverStuck(ledger, action, [nameOf(key)]);
     if (kind === 'change' && !object?.spec?.unschedulable)
       for (const drain of ledger.open((other) => other !== action && isDraining(other, nameOf(key))))
         if (drain.evictions.size > 0) ledger.finish(drain, 'superseded');

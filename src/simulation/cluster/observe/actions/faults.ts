@@ -5,7 +5,8 @@ import type { Action } from './action.ts';
 import { isDraining } from './commands.ts';
 import { isUp } from './components.ts';
 import type { Ledger } from './ledger.ts';
-import { isTrue } from './objects.ts';
+import { isOutOfService, isTrue, nameOf } from './objects.ts';
+import { takeOverStuck } from './recovery.ts';
 
 /** A fault that is about to be applied. `before` is what `stateOf` returned for each target. */
 export interface Fault {
@@ -73,6 +74,17 @@ function wholeZoneOf({ cluster: { assembly } }: Ledger, nodes: readonly string[]
   return isWhole && workers.length > nodes.length ? zone : undefined;
 }
 
+/** Nodes that lose power one after the other and before any eviction, are one action. */
+function failureOf(ledger: Ledger, type: string, nodes: readonly string[], params: ActionParams): Action {
+  const last = ledger.open(({ id, kind }) => id === ledger.lastId && kind === 'node-failure')[0];
+  const isEarly = last?.params['fault'] === type && type === 'power-off' && !last.step('evicted');
+  if (isEarly && !params['isStorm'] && !last.params['isStorm']) return last;
+  const isDown = (node: string): boolean =>
+    !nodes.includes(node) && workerOf(ledger, 'stop', node) !== undefined && ledger.components.isSilent(node);
+  const down = ledger.isLarge ? [] : [...ledger.objects.byResource.get('nodes')].filter((key) => isDown(nameOf(key)));
+  return ledger.begin('node-failure', { ...params, ...(down.length > 0 && { after: down.join() }) });
+}
+
 /** Records a fault that has just been applied, unless it changed nothing. */
 export function onFault(ledger: Ledger, { type, before, params, ...fault }: Fault): void {
   const { assembly, topology } = ledger.cluster;
@@ -88,10 +100,12 @@ export function onFault(ledger: Ledger, { type, before, params, ...fault }: Faul
     workerOf(ledger, type, target) ? [] : processesOf(ledger, type, target),
   );
   const kind = type === 'add-node' && (ledger.isLarge || topology.bare) ? 'fault' : kindOf(type, nodes, processes);
+  const action = kind === 'node-failure' ? failureOf(ledger, type, nodes, params) : ledger.begin(kind, params);
   const zone = type === 'add-node' && assembly.hosts.get(targets[0]!)?.machine.zone;
-  const wholeZone = wholeZoneOf(ledger, nodes);
+  const wholeZone = wholeZoneOf(ledger, [...action.nodes, ...nodes]);
   const where = { ...(zone && { zone }), ...(wholeZone && type.startsWith('power-') && { wholeZone }) };
-  const action = ledger.begin(kind, { ...params, fault: type, targets: targets.join(), ...where });
+  const all = [action.params['targets'] ?? [], targets].flat();
+  action.params = { ...action.params, fault: type, targets: all.join(), ...where };
   for (const target of targets) {
     const process = processOf(ledger, target);
     const node = process?.machine.name ?? target;
@@ -117,7 +131,12 @@ function follow(ledger: Ledger, action: Action, nodes: readonly string[], proces
   // A node without its container runtime is NotReady too.
   const runtimes = processes.filter(({ component }) => /^(containerd|crio|dockerd)$/.test(component));
   const all = [...nodes, ...runtimes.map(({ machine }) => machine.name)];
+  if (action.kind === 'node-repair') takeOverStuck(ledger, action, nodes);
   for (const other of ledger.open((one) => one !== action)) {
+    // A Job runs for as long as it likes, so the failure tells the rest of its pod's story.
+    const isHit = (pod: string): boolean => nodes.includes(ledger.objects.get(pod)!.spec.nodeName);
+    if (isBreak && other.wait?.kind === 'finish' && [...other.newPods.keys()].some(isHit))
+      ledger.finish(other, 'superseded');
     const isShared = nodes.some((node) => other.nodes.has(node)) || processes.some((one) => other.processes.has(one));
     if (!isShared) continue;
     const isReplaced = isBreak ? /^(node-|add-node|start$)/ : /^(node-repair|start)$/;
@@ -131,7 +150,8 @@ function follow(ledger: Ledger, action: Action, nodes: readonly string[], proces
     endOutage(ledger, stop, processes);
   const pods = all.flatMap((node) => ledger.objects.movableOn(node)).length;
   const isCordoned = all.length > 0 && all.every((node) => ledger.objects.get(`nodes/${node}`)?.spec?.unschedulable);
-  action.params = { ...action.params, pods, ...(isCordoned && { isCordoned }) };
+  const isTainted = all.some((node) => isOutOfService(ledger.objects.get(`nodes/${node}`)));
+  action.params = { ...action.params, pods, ...(isCordoned && { isCordoned }), ...(isTainted && { isTainted }) };
   for (const node of all) {
     const kubelet = ledger.cluster.assembly.actors.get(`${node}/kubelet`);
     if (kubelet && !isUp(kubelet)) action.processes.add(kubelet);

@@ -16,6 +16,7 @@ import { Action, MAX_NAMED, type Effect } from './action.ts';
 import { Claims } from './claims.ts';
 import { Components } from './components.ts';
 import { isTrue, Objects } from './objects.ts';
+import { fatesOf } from './recovery.ts';
 
 /** A commit. `object` is null if it was deleted, and `before` if it was created. */
 export interface Write {
@@ -46,6 +47,8 @@ export class Ledger {
   /** The busy pods and the autoscalers' latest calculations, by object key. */
   readonly loads = new Map<string, LoadReading>();
   readonly calculations = new Map<string, AutoscalerReading & { readonly atUs: number }>();
+  /** The zones in which the node controller has stopped evictions. `*` is all of them. */
+  readonly pausedZones = new Set<string>();
   /** When a request last waited for CPU time. */
   queuedUs = -Infinity;
   /** When the users' requests were last counted. */
@@ -103,7 +106,8 @@ export class Ledger {
       ...((outcome === 'superseded' || outcome === 'dropped') && action.wait && { wait: action.wait }),
       pods: pods.length,
       newPods: [...action.newPods].filter(([key, restartedUs]) => restartedUs === 0 && isReady(key)).length,
-      unreplaced: [...action.unreplaced].slice(0, MAX_NAMED).map(([key, isStateful]) => ({ key, isStateful })),
+      unreplaced: [...action.unreplaced].slice(0, MAX_NAMED),
+      fates: fatesOf(this, action),
     };
     action.isDirty = true;
     this.claims.release(action);

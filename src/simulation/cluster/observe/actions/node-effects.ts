@@ -1,17 +1,15 @@
 // Finds the action behind each change to a node, a process or a Lease.
-import type { Taint } from 'kubernetes-types/core/v1.d.ts';
 import type { KubeObject } from '../../../apimachinery/meta.ts';
 import type { Actor, MarkSpan } from '../../../engine/index.ts';
 import type { Action } from './action.ts';
 import { isElected, isUp } from './components.ts';
 import { endFailure } from './faults.ts';
 import type { Commit, Ledger } from './ledger.ts';
-import { isTrue, nameOf } from './objects.ts';
+import { isTrue, nameOf, taintsOf } from './objects.ts';
 
 /** The taints that Kubernetes adds to a node that isn't Ready or isn't set up yet. */
 const UNREADY = /^node\.(kubernetes\.io\/(unreachable|not-ready)|cloudprovider\.kubernetes\.io\/uninitialized)$/;
 
-export const taintsOf = (node: KubeObject | null | undefined): readonly Taint[] => node?.spec?.taints ?? [];
 export const isTainted = (node: KubeObject | null | undefined): boolean =>
   taintsOf(node).some(({ key }) => UNREADY.test(key));
 
@@ -52,6 +50,7 @@ export function onLease(ledger: Ledger, { key, object, span }: Commit): void {
 
 /** The taint eviction controller keeps its timers in memory, so a new leader starts them again. */
 function restartTimers(ledger: Ledger): void {
+  ledger.pausedZones.clear();
   for (const action of ledger.open(({ wait }) => wait?.kind === 'evict' && wait.dueUs !== undefined))
     [action.params, action.isDirty] = [{ ...action.params, isTimerRestarted: true }, true];
 }
@@ -101,6 +100,20 @@ export function onNodeReason(ledger: Ledger, { method, actor, about, params, id 
       params: values,
       span: id,
     });
+  } else if (method === 'nodelifecycle.all-zones-down') ledger.pausedZones.add('*');
+  else if (method === 'nodelifecycle.zone-state') {
+    for (const zone of ['*', String(params['zone'])]) ledger.pausedZones.delete(zone);
+    if (params['ratePer1000s'] === 0) ledger.pausedZones.add(String(params['zone']));
+  } else if (method === 'attachdetach.attach') {
+    const pods = ledger
+      .open(({ kind }) => !/^(create|scale|roll)/.test(kind))
+      .flatMap(({ newPods }) => [...newPods.keys()]);
+    const pod = pods.find((key) => nameOf(key) === params['pod']) ?? '';
+    const effect = { kind: 'attached', actor, object: pod, related: `nodes/${params['node']}`, span: id } as const;
+    ledger.credit(
+      ledger.open(({ newPods }) => newPods.has(pod)),
+      effect,
+    );
   } else if (method === 'cluster-autoscaler.scaled-up') {
     const causes = ledger.open(({ newPods }) => newPods.has(about));
     ledger.credit(causes, { kind: 'requested', actor, object: about, span: id });

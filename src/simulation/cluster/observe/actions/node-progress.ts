@@ -1,10 +1,12 @@
 // What an action's nodes and processes wait for.
-import type { ActionWait } from '../../../../protocol/index.ts';
+import type { ActionObstacle, ActionWait } from '../../../../protocol/index.ts';
+import { timeToUs } from '../../../apimachinery/time.ts';
 import type { Action } from './action.ts';
 import { isElected, isUp, type Elected } from './components.ts';
 import type { Ledger } from './ledger.ts';
-import { isTainted, taintsOf } from './node-effects.ts';
-import { isActive, isTrue } from './objects.ts';
+import { isTainted } from './node-effects.ts';
+import { isActive, isOutOfService, isTrue, taintsOf } from './objects.ts';
+import { confirmWait } from './recovery.ts';
 import { waitFor } from './waiting.ts';
 
 const ELECTED: readonly Elected[] = ['kube-controller-manager', 'kube-scheduler'];
@@ -16,6 +18,15 @@ const FIRST_READ_US = 100_000;
 
 const keysOf = (nodes: readonly string[]): string[] => nodes.map((node) => `nodes/${node}`);
 
+/** Why a pod on a failed node has no eviction timer, if it isn't about to get one. */
+function sparedBy({ objects, pausedZones, nowUs }: Ledger, pod: string): ActionObstacle | undefined {
+  const node = objects.get(`nodes/${objects.get(pod)!.spec.nodeName}`);
+  const taint = taintsOf(node).find(({ effect }) => effect === 'NoExecute');
+  if (taint) return nowUs > (timeToUs(taint.timeAdded) ?? 0) + FIRST_WORK_US ? 'tolerated' : undefined;
+  const zone = node?.metadata.labels?.['topology.kubernetes.io/zone'] ?? '';
+  return pausedZones.has('*') || pausedZones.has(zone) ? 'paused' : undefined;
+}
+
 /** The pods that are going to be evicted from the action's nodes. With `isCertain`, only those with a timer. */
 function evictionWait(ledger: Ledger, { nodes, wait }: Action, isCertain: boolean): ActionWait | undefined {
   // A timer ends a few requests before its pod is deleted.
@@ -24,10 +35,12 @@ function evictionWait(ledger: Ledger, { nodes, wait }: Action, isCertain: boolea
   const dueOf = (pod: string): number =>
     ledger.waits.evictionOf(pod) ?? (endedUs !== undefined && endedUs <= ledger.nowUs ? endedUs : Infinity);
   const all = [...nodes].flatMap((node) => ledger.objects.movableOn(node));
-  const pods = isCertain ? all.filter((pod) => dueOf(pod) < Infinity) : all;
+  const coming = all.filter((pod) => dueOf(pod) < Infinity || (!isCertain && !sparedBy(ledger, pod)));
+  const pods = isCertain || coming.length > 0 ? coming : all;
   if (pods.length === 0) return undefined;
   const dueUs = Math.min(...pods.map(dueOf));
-  const obstacle = ledger.components.obstacleOf('kube-controller-manager');
+  const spared = coming.length > 0 ? undefined : sparedBy(ledger, pods[0]!);
+  const obstacle = ledger.components.obstacleOf('kube-controller-manager') ?? spared;
   return waitFor('evict', pods, obstacle, dueUs < Infinity ? dueUs : undefined);
 }
 
@@ -35,7 +48,7 @@ function evictionWait(ledger: Ledger, { nodes, wait }: Action, isCertain: boolea
 function collectionWait({ objects, components }: Ledger, { nodes }: Action): ActionWait | undefined {
   const pods = [...nodes].flatMap((name) => {
     const node = objects.get(`nodes/${name}`);
-    const isOut = !isTrue(node, 'Ready') && taintsOf(node).some(({ key }) => key.endsWith('/out-of-service'));
+    const isOut = !isTrue(node, 'Ready') && isOutOfService(node);
     return [...objects.byNode.get(name)].filter(
       (pod) => !node || (isOut && objects.get(pod)!.metadata.deletionTimestamp !== undefined),
     );
@@ -148,6 +161,7 @@ export function nodeWaitBeforePods(ledger: Ledger, action: Action): ActionWait |
 export function nodeWaitAfterPods(ledger: Ledger, action: Action): ActionWait | undefined {
   const { kind } = action;
   if (kind === 'stop') return outageWait(ledger, action);
-  if (kind !== 'node-failure' && kind !== 'change' && kind !== 'remove-node') return undefined;
-  return collectionWait(ledger, action) ?? evictionWait(ledger, action, kind !== 'node-failure');
+  const unconfirmed = confirmWait(ledger, action.awaited);
+  if (kind !== 'node-failure' && kind !== 'change' && kind !== 'remove-node') return unconfirmed;
+  return collectionWait(ledger, action) ?? evictionWait(ledger, action, kind !== 'node-failure') ?? unconfirmed;
 }

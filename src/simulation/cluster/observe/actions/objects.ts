@@ -1,8 +1,8 @@
-import type { ContainerStatus } from 'kubernetes-types/core/v1.d.ts';
+import type { ContainerStatus, Taint, Volume } from 'kubernetes-types/core/v1.d.ts';
 import { controllerOf, type KubeObject } from '../../../apimachinery/meta.ts';
 
 const OWNERS = /^(deployments|replicasets|statefulsets|daemonsets|jobs)\//;
-const KEPT = /^(pods|nodes|services|horizontalpodautoscalers)\//;
+const KEPT = /^(pods|nodes|services|horizontalpodautoscalers|persistentvolumeclaims|volumeattachments)\//;
 const NONE: ReadonlySet<string> = new Set();
 
 export const nameOf = (key: string): string => key.slice(key.lastIndexOf('/') + 1);
@@ -15,6 +15,10 @@ export const conditionOf = (object: KubeObject | null | undefined, type: string)
 
 export const isTrue = (object: KubeObject | null | undefined, type: string): boolean =>
   conditionOf(object, type)?.status === 'True';
+
+export const taintsOf = (node: KubeObject | null | undefined): readonly Taint[] => node?.spec?.taints ?? [];
+export const isOutOfService = (node: KubeObject | null | undefined): boolean =>
+  taintsOf(node).some(({ key }) => key.endsWith('/out-of-service'));
 
 /** Whether a controller counts the pod as one of its replicas. */
 export const isActive = (pod: KubeObject | null | undefined): boolean =>
@@ -49,7 +53,7 @@ class Index {
   }
 }
 
-/** The pods, their owners, the nodes, the Services and the autoscalers, as of the latest commit. */
+/** The pods, their owners, the nodes, the Services, the autoscalers and the disks, as of the latest commit. */
 export class Objects {
   /** The objects that a controller owns, without the pods that aren't active. */
   readonly byOwner = new Index();
@@ -84,6 +88,19 @@ export class Objects {
       const isSelected = selector.length > 0 && selector.every(([name, value]) => labels[name] === value);
       return isSelected && metadata.namespace === namespace && spec.type !== 'ExternalName';
     });
+  }
+
+  /** The other node that has a disk which a scheduled pod needs, and which only one node can have. */
+  diskHolderOf(key: string): string | undefined {
+    const { metadata, spec } = this.get(key)!;
+    const volumes = ((spec.volumes ?? []) as readonly Volume[]).flatMap(({ persistentVolumeClaim: use }) => {
+      const claim = use && this.get(`persistentvolumeclaims/${metadata.namespace}/${use.claimName}`)?.spec;
+      return claim && spec.nodeName && !String(claim.accessModes).includes('Many') ? claim.volumeName : [];
+    });
+    return (volumes.length > 0 ? [...this.byResource.get('volumeattachments')] : [])
+      .map((attachment) => this.get(attachment)!.spec)
+      .find(({ source, nodeName }) => volumes.includes(source.persistentVolumeName) && nodeName !== spec.nodeName)
+      ?.nodeName;
   }
 
   /** The key of the autoscaler of one of these workloads. */

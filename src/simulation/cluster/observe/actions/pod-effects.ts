@@ -6,6 +6,7 @@ import { isUser } from '../user-writes.ts';
 import type { Action, Effect } from './action.ts';
 import type { Commit, Ledger } from './ledger.ts';
 import { conditionOf, containersOf, isActive, isMovable, isTrue, isWorkload, ownerOf } from './objects.ts';
+import { awaitsEnd } from './recovery.ts';
 
 type Causes = readonly (Action | undefined)[];
 
@@ -46,8 +47,8 @@ export function onPod(ledger: Ledger, commit: Commit, author: Action | undefined
   else if (isActive(before)) onLost(ledger, commit, author);
   if (before && !object) onRemoved(ledger, commit, author);
   if (object) return;
-  for (const { lostPods, newPods, unlisted } of ledger.open())
-    for (const pods of [lostPods, newPods, unlisted]) pods.delete(key);
+  for (const { lostPods, newPods, unlisted, awaited } of ledger.open())
+    for (const pods of [lostPods, newPods, unlisted, awaited]) pods.delete(key);
 }
 
 function onCreated(ledger: Ledger, { key, object, actor, span }: Commit, author: Action | undefined): void {
@@ -142,10 +143,9 @@ function onLost(ledger: Ledger, commit: Commit, author: Action | undefined): voi
 
 function claimReplacement(ledger: Ledger, { key, object, before }: Commit, causes: Causes): void {
   const owner = ownerOf(before!);
-  const isStateful = owner?.startsWith('statefulsets/') === true;
-  // A StatefulSet waits until the pod is gone, which a silent node can't confirm.
-  const isStuck = isStateful && object !== null && ledger.components.isSilent(String(before!.spec.nodeName));
-  if (!owner || isStuck) for (const action of known(causes)) action.unreplaced.set(key, isStateful);
+  if (!owner) for (const action of known(causes)) action.unreplaced.add(key);
+  else if (awaitsEnd(ledger, owner) && object && ledger.components.isSilent(String(before!.spec.nodeName)))
+    for (const action of known(causes)) action.awaited.add(key);
   else if (isWorkload(owner) && (isMovable(before!) || known(causes).some(({ kind }) => kind === 'delete-pod')))
     ledger.claims.add(owner, 'up', causes.length > 0 ? causes : [undefined]);
 }
@@ -169,7 +169,6 @@ function onRemoved(ledger: Ledger, commit: Commit, author: Action | undefined): 
   for (const action of own) if (action.wait?.kind === 'stop') action.lastUs = ledger.nowUs;
   for (const action of own) if (action.kind === 'drain') action.holdUntilUs = ledger.nowUs + DRAIN_END_US;
   const owner = ownerOf(before!);
-  for (const action of own) if (owner) action.unreplaced.delete(key);
   if (owner?.startsWith('statefulsets/') && ledger.claims.explain(owner, 'up').length === 0)
     ledger.claims.add(owner, 'up', causes);
 }

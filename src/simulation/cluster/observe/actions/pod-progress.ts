@@ -1,13 +1,13 @@
 // What an action's pods and Services wait for.
 import type { ActionWait, ActionObstacle } from '../../../../protocol/index.ts';
-import type { KubeObject } from '../../../apimachinery/meta.ts';
 import type { Action } from './action.ts';
 import type { Ledger } from './ledger.ts';
-import { conditionOf, containersOf, isTrue } from './objects.ts';
+import { conditionOf, containersOf, isOutOfService, isTrue, ownerOf } from './objects.ts';
 import { isReadySince, troubleOf } from './pod-effects.ts';
+import { confirmWait } from './recovery.ts';
 import { waitFor } from './waiting.ts';
 
-const STAGES = ['schedule', 'start', 'ready'] as const;
+const STAGES = ['schedule', 'attach', 'start', 'ready'] as const;
 /** kubectl asks again every five seconds when a PodDisruptionBudget refuses an eviction. */
 const EVICTION_RETRY_US = 6_000_000;
 /** An eviction that takes longer than this was refused. */
@@ -15,7 +15,8 @@ const ANSWER_US = 500_000;
 
 type Stage = readonly [(typeof STAGES)[number], ActionObstacle | undefined];
 
-function stageOf({ components }: Ledger, pod: KubeObject, sinceUs: number): Stage | undefined {
+function stageOf({ components, objects }: Ledger, key: string, sinceUs: number): Stage | undefined {
+  const pod = objects.get(key)!;
   const node: string | undefined = pod.spec.nodeName;
   if (!node) {
     const isRefused = conditionOf(pod, 'PodScheduled')?.reason === 'Unschedulable';
@@ -27,6 +28,10 @@ function stageOf({ components }: Ledger, pod: KubeObject, sinceUs: number): Stag
   if (isDone && pod.spec.restartPolicy !== 'Always') return undefined;
   const trouble = components.lacksRuntime(node) ? 'runtime' : troubleOf(pod);
   const obstacle = components.isSilent(node) ? 'node' : (components.apiObstacle ?? trouble);
+  const holder = obstacle ? undefined : objects.diskHolderOf(key);
+  // A node that is out of service has to give its disks up at once.
+  const isHeld = holder && components.isSilent(holder) && !isOutOfService(objects.get(`nodes/${holder}`));
+  if (isHeld && objects.get(`nodes/${holder}`)) return ['attach', 'disk'];
   const isRunning = !isTrue(pod, 'Ready') && containers.some(({ state }) => state?.running);
   return [isRunning || obstacle === 'crash' ? 'ready' : 'start', obstacle];
 }
@@ -35,7 +40,7 @@ function stageOf({ components }: Ledger, pod: KubeObject, sinceUs: number): Stag
 function startWait(ledger: Ledger, { newPods }: Action): ActionWait | undefined {
   const groups = new Map<string, { readonly stage: Stage; readonly pods: string[] }>();
   for (const [key, sinceUs] of newPods) {
-    const stage = stageOf(ledger, ledger.objects.get(key)!, sinceUs);
+    const stage = stageOf(ledger, key, sinceUs);
     if (!stage) continue;
     const group = groups.get(stage.join()) ?? { stage, pods: [] };
     groups.set(stage.join(), group);
@@ -54,17 +59,24 @@ function controllerWait(ledger: Ledger, action: Action): ActionWait | undefined 
   if (owners.length === 0) return undefined;
   if (owner?.kind === 'Job' && action.newPods.size > 0) return waitFor('finish', owners);
   const obstacle = components.obstacleOf('kube-controller-manager');
-  return waitFor('controller', owners, obstacle ?? (isTrue(owner, 'ReplicaFailure') ? 'refused' : undefined));
+  // A StatefulSet creates its pods in order, so one on another failed node can hold up this action's.
+  const before = ledger
+    .open()
+    .flatMap(({ awaited }) => [...awaited].filter((pod) => ownerOf(objects.get(pod)!) === owners[0]));
+  return (
+    confirmWait(ledger, before) ??
+    waitFor('controller', owners, obstacle ?? (isTrue(owner, 'ReplicaFailure') ? 'refused' : undefined))
+  );
 }
 
 /** A failed node's pods stay Terminating, which is the end of that action and an obstacle for any other. */
-function stopWait({ objects, components }: Ledger, { kind, lostPods }: Action): ActionWait | undefined {
+function stopWait({ objects, components }: Ledger, { kind, lostPods, awaited }: Action): ActionWait | undefined {
   const nodeOf = (pod: string): string => String(objects.get(pod)?.spec?.nodeName);
   const stopping = [...lostPods].filter((pod) => !components.isSilent(nodeOf(pod)));
   const isStuck = stopping.every((pod) => components.lacksRuntime(nodeOf(pod)));
   if (stopping.length > 0)
     return waitFor('stop', stopping, components.apiObstacle ?? (isStuck ? 'runtime' : undefined));
-  return lostPods.size > 0 && /^(delete-pod|delete|scale|drain)$/.test(kind)
+  return lostPods.size > awaited.size && /^(delete-pod|delete|scale|drain)$/.test(kind)
     ? waitFor('stop', [...lostPods], 'node')
     : undefined;
 }
