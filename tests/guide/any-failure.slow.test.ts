@@ -42,7 +42,7 @@ const EVIDENCE: readonly (readonly [RegExp, RegExp])[] = [
   [/no room/, /Pending/],
 ];
 
-const cases = Array.from(fc.sample(scenario, { seed: 1, numRuns: CASES }), (one, at) => [at, one] as const);
+const cases = (await fc.sample(scenario, { seed: 1, numRuns: CASES })).map((one, at) => [at, one] as const);
 
 test.each(cases)(
   'generated app %i: %j',
