@@ -15,6 +15,9 @@ const EARLY_CHUNKS = {
   'initial-ko': /\/(i18n\/ko\/index|text\/ko\/initial)\.ts$/,
   opening: /\/(Travelers|shell\/Notices|MultiSelectBar)\.tsx$|\/app\/offline\.ts$|\/idb\/build\/index\.js$/,
   commands: /\/protocol\/commands\/commands\.ts$/,
+  terms: /\/Glossed\.tsx$/,
+  'glossary-en': /\/en\/glossary\.ts$/,
+  'glossary-ko': /\/ko\/glossary\.ts$/,
   controls: /\/app\/ui\/(Menu|Select|Dialog)\.tsx$/,
   'lazy-en': /\/en\/(lazy|goal|task-tests)\.ts$/,
   'lazy-ko': /\/ko\/(lazy|goal|task-tests)\.ts$/,
@@ -22,7 +25,7 @@ const EARLY_CHUNKS = {
 
 /** The lazy modules that a short lesson loads. */
 const LESSON =
-  /\/(kubectl-module|restore|later-kinds|logic\/(read|translate)|lesson\/page\/(open\/link|listings)|checklists|Lesson|Glossed|ObjectLayerNode)\.tsx?$/;
+  /\/(kubectl-module|restore|later-kinds|logic\/(read|translate)|lesson\/page\/(open\/link|listings)|checklists|Lesson|ObjectLayerNode)\.tsx?$/;
 
 /** What notes.html loads. A phone that shows a ballot gets no other code. */
 const BALLOT = /\/notes\.html$|\/(en|ko)\/(index|initial|lazy)\.ts$/;

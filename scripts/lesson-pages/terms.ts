@@ -9,8 +9,7 @@ import { texts } from './texts.ts';
 /** The glossary's entries for the terms in an article's prose, folded. A reader may not have read any other article. */
 export function termsHtml(body: string, language: LessonLanguage): string {
   const prose = body.replace(/<(figure|pre|code)\b.*?<\/\1>|<[^>]+>/gs, ' ');
-  const terms = Object.entries({ en, ko }[language].terms).map(([english, term]) => ({ english, ...term }));
-  const entries = splitAtTerms(prose, createMatcher(terms, language))
+  const entries = splitAtTerms(prose, createMatcher({ en, ko }[language], language))
     .flatMap(({ term }) => term ?? [])
     .map(({ word, text }) => `<li><strong>${escapeHtml(word)}</strong>: ${escapeHtml(text)}</li>`);
   return entries.length === 0 ? '' : fold(texts[language].terms, `<ul class="soft">${entries.join('')}</ul>`, 'terms');

@@ -58,6 +58,12 @@ export const terminalDialogTexts = textBundle(
   () => import('./ko/terminal-dialogs.ts'),
 );
 
+/** The glossary alone, for a first visit's steps. It's also a part of the lazy text. */
+export const glossaryTexts = textBundle(
+  () => import('./en/glossary.ts'),
+  () => import('./ko/glossary.ts'),
+);
+
 /** The bundles that the whole page can rely on. */
 export interface PageTexts {
   /** Loads before the first render. */

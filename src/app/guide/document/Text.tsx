@@ -1,15 +1,30 @@
-import { createContext, useContext, type ReactNode } from 'react';
+import { createContext, useContext, useEffect, useState, type ReactNode } from 'react';
 import type { Inline, Span } from '../../../protocol/text/rich-text.ts';
+import { glossaryTexts } from '../../i18n/index.ts';
 import { lazy } from '../../ui/lazy.tsx';
 import type { RichText } from './model.ts';
 import { ObjectName, withObjectNames } from './ObjectNames.tsx';
 
 const Glossed = lazy(() => import('../glossary/Glossed.tsx').then((module) => module.Glossed), {
   Fallback: ({ text }) => text,
+  needs: [glossaryTexts],
+  skipsText: true,
 });
 
-/** Whether glossary terms are buttons that open their definitions. */
-export const GlossaryContext = createContext(false);
+/** Whether glossary terms show their definitions. In and above `steps`, bold text has terms too. */
+export const GlossaryContext = createContext<boolean | 'steps'>(false);
+
+/** Nearly every step has one of these. */
+const PLAIN_IN_STEPS = ['pod', 'node'];
+
+/** Loads the glossary once it's wanted, and returns whether it has loaded. If that fails, the text stays plain. */
+export function useGlossary(isWanted: boolean): boolean {
+  const [isLoaded, setLoaded] = useState(Glossed.current() !== undefined);
+  useEffect(() => {
+    if (isWanted) void Promise.allSettled([Glossed.load()]).then(() => setLoaded(Glossed.current() !== undefined));
+  }, [isWanted]);
+  return isLoaded;
+}
 
 const MARKUP = /(`[^`]+`|\*\*[^*]+\*\*)/;
 
@@ -40,7 +55,7 @@ const withWholeFlags = (code: string): ReactNode =>
   );
 
 function SpanView({ text, code, bold, italic, href }: Span) {
-  const hasGlossary = useContext(GlossaryContext);
+  const glossary = useContext(GlossaryContext);
   let content: ReactNode = text;
   if (code)
     content = (
@@ -48,8 +63,9 @@ function SpanView({ text, code, bold, italic, href }: Span) {
         <code>{withWholeFlags(text)}</code>
       </ObjectName>
     );
-  else if (href === undefined)
-    content = hasGlossary && !bold ? <Glossed text={text} renderText={withObjectNames} /> : withObjectNames(text);
+  else if (href === undefined && (bold ? glossary === 'steps' : glossary))
+    content = <Glossed text={text} except={glossary === 'steps' ? PLAIN_IN_STEPS : []} renderText={withObjectNames} />;
+  else if (href === undefined) content = withObjectNames(text);
   if (bold) content = <b>{content}</b>;
   if (italic) content = <i>{content}</i>;
   if (href === undefined) return content;

@@ -1,54 +1,69 @@
-import { Popover } from 'radix-ui';
-import { Fragment, type ReactNode } from 'react';
+import { Fragment, useEffect, useRef, useState, type KeyboardEvent, type PointerEvent, type ReactNode } from 'react';
 import { useLanguage } from '../../i18n/index.ts';
-import { useMenuState } from '../../ui/overlays.ts';
-import { portalHost } from '../../ui/portal-host.ts';
+import { lazy } from '../../ui/lazy.tsx';
+import { openMenus, useOverlay } from '../../ui/overlays.ts';
 import { glossed, type Term } from './terms.ts';
 import './glossary.css';
 
+const TermCard = lazy(() => import('./TermCard.tsx').then((module) => module.TermCard), { skipsText: true });
+
+/** A pointer that only passes a term opens nothing, and one on its way to the card doesn't close that. */
+const HOVER_MS = 250;
+
 interface GlossedProps {
   readonly text: string;
+  /** The English terms that stay plain text. */
+  readonly except?: readonly string[];
   /** Renders the text between the terms. */
   readonly renderText?: (text: string) => ReactNode;
 }
 
-/** A sentence in which each glossary term is a button that shows its definition. */
-export function Glossed({ text, renderText = (plain) => plain }: GlossedProps) {
-  const language = useLanguage();
-  const pieces = glossed(text, language);
-  // A line can break after a button, so keep the period or particle that follows a term attached to it.
-  const tailOf = (index: number): string =>
-    pieces[index]?.term && !pieces[index + 1]?.term ? /^\S*/.exec(pieces[index + 1]?.text ?? '')![0] : '';
-  return pieces.map((piece, index) =>
-    piece.term ? (
-      <span key={index} className="term__whole">
-        <Word text={piece.text} term={piece.term} />
-        {tailOf(index)}
-      </span>
+/** A sentence in which each glossary term shows its definition on hover, keyboard focus and tap. */
+export function Glossed({ text, except = [], renderText = (plain) => plain }: GlossedProps) {
+  return glossed(text, useLanguage()).map(({ text: piece, term }, index) =>
+    term && !except.includes(term.english) ? (
+      <Word key={`${index} ${piece}`} text={piece} term={term} />
     ) : (
-      <Fragment key={index}>{renderText(piece.text.slice(tailOf(index - 1).length))}</Fragment>
+      <Fragment key={index}>{renderText(piece)}</Fragment>
     ),
   );
 }
 
+/** A `button` element can't wrap as text does. In React's tree the card is inside the outer span, so it can be hovered. */
 function Word({ text, term }: { readonly text: string; readonly term: Term }) {
+  const word = useRef<HTMLElement>(null!);
+  const [openedBy, open] = useState<'hover' | 'focus' | 'press'>();
+  const [isHovered, setHovered] = useState(false);
+  useEffect(() => {
+    const follow = (): void => open((by) => (isHovered ? (by ?? 'hover') : by === 'hover' ? undefined : by));
+    const timer = setTimeout(follow, HOVER_MS);
+    return () => clearTimeout(timer);
+  }, [isHovered]);
+  const close = (): void => open(undefined);
+  useOverlay(openMenus, openedBy === 'press', close);
+  const onPointerEnter = ({ pointerType }: PointerEvent): void => setHovered(pointerType !== 'touch');
+  const onKeyDown = (event: KeyboardEvent): void => {
+    if (event.key !== 'Enter' && event.key !== ' ') return;
+    event.preventDefault();
+    open(openedBy ? undefined : 'press');
+  };
   return (
-    <Popover.Root {...useMenuState()}>
-      <Popover.Trigger className="term">{text}</Popover.Trigger>
-      <Popover.Portal container={portalHost()}>
-        <Popover.Content
-          className="card card--floating term__card"
-          aria-label={term.word}
-          side="bottom"
-          align="start"
-          sideOffset={6}
-          collisionPadding={8}
-        >
-          <b>{term.word}</b>
-          {term.word !== term.english && <span className="term__english"> {term.english}</span>}
-          <p>{term.text}</p>
-        </Popover.Content>
-      </Popover.Portal>
-    </Popover.Root>
+    <span onPointerEnter={onPointerEnter} onPointerLeave={() => setHovered(false)}>
+      <span
+        ref={word}
+        className="term"
+        role="button"
+        tabIndex={0}
+        aria-description={term.text}
+        aria-expanded={openedBy !== undefined}
+        onClick={() => open(openedBy === 'press' ? undefined : 'press')}
+        onKeyDown={onKeyDown}
+        onFocus={({ target }) => target.matches(':focus-visible') && open('focus')}
+        onBlur={({ relatedTarget }) => relatedTarget?.closest('.term__card') || close()}
+      >
+        {text}
+      </span>
+      {openedBy && <TermCard term={term} word={word} onClose={close} />}
+    </span>
   );
 }

@@ -1,4 +1,6 @@
+import type { glossary } from '../../i18n/en/glossary.ts';
 import type { Language } from '../../i18n/index.ts';
+import type { Translation } from '../../i18n/translation.ts';
 
 /** A glossary entry in one language. */
 export interface Term {
@@ -15,26 +17,26 @@ export interface Piece {
 
 /** These are listed in the glossary but not linked in sentences, where they often mean something else. */
 const unlinked = [
-  'Lease',
   'watch',
   'desired state',
   'quorum',
   'object',
   'event',
-  'DNS',
   'StorageClass',
   'Ready',
   'probe',
   'resource request',
   'resource limit',
   'affinity',
-  'eviction',
   'operator',
 ];
-/** The Korean word for Job also starts a common verb. */
-const unlinkedIn: Record<Language, readonly string[]> = { en: unlinked, ko: [...unlinked, 'Job'] };
 
 const escaped = (word: string): string => word.replace(/[.*+?^${}()|[\]\\]/g, '\\$&');
+
+type Glossary = Translation<typeof glossary>;
+
+export const termsOf = ({ terms }: Glossary): Term[] =>
+  Object.entries(terms).map(([english, term]) => ({ english, ...term }));
 
 export interface Matcher {
   readonly pattern: RegExp;
@@ -42,17 +44,18 @@ export interface Matcher {
 }
 
 /** Matches the longest term first ("controller manager" before "controller"), and not inside names such as node-2. */
-export function createMatcher(all: readonly Term[], language: Language): Matcher | undefined {
-  const terms = all.filter(({ english }) => !unlinkedIn[language].includes(english));
-  if (terms.length === 0) return undefined;
+export function createMatcher(texts: Glossary, language: Language): Matcher {
+  const terms = termsOf(texts).filter(({ english }) => !unlinked.includes(english));
   const byWord = new Map(terms.map((term) => [term.word, term]));
+  for (const [word, meant] of Object.entries(texts.otherWords)) byWord.set(word, byWord.get(meant)!);
+  for (const [word, text] of Object.entries(texts.controllers)) byWord.set(word, { english: word, word, text });
   const words = [...byWord.keys()]
     .toSorted((a, b) => b.length - a.length)
     .map(escaped)
     .join('|');
   const pattern =
     language === 'ko'
-      ? new RegExp(`(?<![\\w\\p{Script=Hangul}-])(${words})(?![\\w-])`, 'gu')
+      ? new RegExp(`(?<![\\w\\p{Script=Hangul}-])(?!${texts.notTerms})(${words})(?![\\w-])`, 'gu')
       : new RegExp(`(?<![\\w/-])(${words})s?(?![\\w/-])`, 'gi');
   return { pattern, byWord };
 }

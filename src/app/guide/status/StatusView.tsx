@@ -4,7 +4,7 @@ import { BlockView } from '../document/Blocks.tsx';
 import { useBodyBounds } from '../document/body-bounds.ts';
 import { CommandLine } from '../document/CommandLine.tsx';
 import { useHeadline } from '../document/headline.ts';
-import { GlossaryContext, Text } from '../document/Text.tsx';
+import { GlossaryContext, Text, useGlossary } from '../document/Text.tsx';
 import { focusTracking, useFocus } from '../document/useFocus.ts';
 import { Steps } from './steps/Steps.tsx';
 import type { StatusDocument } from './model.ts';
@@ -18,9 +18,9 @@ export function StatusView({ document }: { readonly document: StatusDocument }) 
   const { t } = useTexts('guide');
   const { label, id, cause, headline, sentences, body, footer } = document;
   const [root, main] = [useRef<HTMLElement>(null), useRef<HTMLDivElement>(null)];
-  // The glossary loads only for those who point at the text, to keep it out of the first download.
+  // The glossary isn't needed for the first screen, unless the user points at the text.
   const [isHovered, setHovered] = useState(false);
-  const hasTerms = isHovered && !(body && 'steps' in body && !body.isGrowing);
+  const hasTerms = useGlossary(isHovered || body !== undefined);
   const bodyKey = body && ('steps' in body ? body.action : id);
   useFocus(root, id, false);
   useHeadline(root, id);
@@ -41,7 +41,7 @@ export function StatusView({ document }: { readonly document: StatusDocument }) 
           )}
           {sentences[0] && (
             <p className="guide__paragraph">
-              <GlossaryContext value={hasTerms}>
+              <GlossaryContext value={hasTerms && 'steps'}>
                 <span>
                   <Text text={sentences[0]} />
                 </span>{' '}

@@ -3,6 +3,10 @@ export const glossary = {
   title: 'Glossary',
   search: 'Search terms',
   none: 'No terms match your search.',
+  /** The other words that sentences use for a term's word. */
+  otherWords: { 'API server': 'kube-apiserver', evict: 'eviction', evicted: 'eviction' } as Record<string, string>,
+  /** A regular expression for words that only start like a term. English terms are whole words, so it needs none. */
+  notTerms: '',
   terms: {
     cluster: {
       word: 'cluster',
@@ -176,6 +180,8 @@ export const glossary = {
       word: 'Ready',
       text: 'The condition of a pod that can serve requests, or of a node that can run pods. Services send traffic only to Ready pods.',
     },
+    NotReady: { word: 'NotReady', text: "The status of a node that doesn't respond, or reports that it's unhealthy." },
+    Terminating: { word: 'Terminating', text: "The status of a deleted pod until it's confirmed to have stopped." },
     CrashLoopBackOff: {
       word: 'CrashLoopBackOff',
       text: 'The status of a container that keeps exiting. The kubelet waits longer before each restart.',
@@ -194,11 +200,11 @@ export const glossary = {
     },
     taint: {
       word: 'taint',
-      text: 'A setting on a node that keeps away pods without a matching toleration.',
+      text: 'A setting on a node that keeps away pods without a matching toleration. A NoExecute taint also evicts them.',
     },
     toleration: {
       word: 'toleration',
-      text: "A setting that allows a pod to run on a node with a matching taint. It doesn't make the pod prefer that node.",
+      text: "A setting that allows a pod to run on a node with a matching taint, for good or for a set time. It doesn't make the pod prefer that node.",
     },
     affinity: {
       word: 'affinity',
@@ -266,4 +272,19 @@ export const glossary = {
       text: 'A type of storage that a PVC can request. Its volumes are provisioned on demand.',
     },
   },
+  /** The controllers that act in "What happened", by the name that they have there. Only sentences link them. */
+  controllers: {
+    'node controller': 'Marks a node NotReady and taints it, by default 50 seconds after its last heartbeat.',
+    'EndpointSlice controller':
+      "Keeps each Service's list of pod addresses current, so that only Ready pods get requests.",
+    'taint eviction controller':
+      "Deletes the pods that don't tolerate their node's NoExecute taint. A failed node might come back, so its pods get 5 minutes by default.",
+    'Deployment controller': 'Creates a ReplicaSet for each version of an app, and scales them up and down.',
+    'ReplicaSet controller': "Creates or deletes an app's pods until there are as many as you asked for.",
+    'StatefulSet controller': 'Runs pods that keep their names and disks. It replaces one only after it has stopped.',
+    'DaemonSet controller': 'Keeps one pod of a DaemonSet, such as a log collector, on each eligible node.',
+    'Job controller': "Creates a Job's pods, and replaces failed ones, until its task is complete.",
+    'pod garbage collector': 'Removes leftover pods, such as those of a node that is deleted or out of service.',
+    'attach/detach controller': "Attaches a pod's disk to its node, and detaches it when no pod there needs it.",
+  } as Readonly<Record<string, string>>,
 } as const;

@@ -5,7 +5,7 @@ import { nextActorOf } from '../../../kit/steps/under-way.ts';
 import { useStageValue } from '../../../kit/steps/useShownAction.ts';
 import { useStepSelection } from '../../../kit/steps/useStepSelection.ts';
 import { afterResize } from '../../../ui/watch-size.ts';
-import { Text } from '../../document/Text.tsx';
+import { GlossaryContext, Text, useGlossary } from '../../document/Text.tsx';
 import type { StepList } from '../model.ts';
 import { useStepKeys } from './useStepKeys.ts';
 import { useStepPager } from './useStepPager.tsx';
@@ -18,6 +18,7 @@ const numberLook = (state: string, isNow: boolean): string =>
 export function Steps({ action, steps, isGrowing }: StepList) {
   const { t } = useTexts('steps');
   const prefix = useId();
+  const hasTerms = useGlossary(true);
   const [selected, toggle] = useStepSelection(action, steps);
   const isNextUnderWay = useStageValue(
     (store) => nextActorOf(store, store.world.get('actions', String(action))) !== undefined,
@@ -47,7 +48,7 @@ export function Steps({ action, steps, isGrowing }: StepList) {
             data-state={state}
             aria-current={id === current ? 'step' : undefined}
             onClick={({ target }) => {
-              if (!(target as Element).closest('.account__text button')) toggle(id);
+              if (!(target as Element).closest('.term, .term__card')) toggle(id);
             }}
           >
             <button
@@ -60,7 +61,9 @@ export function Steps({ action, steps, isGrowing }: StepList) {
               {index + 1}
             </button>
             <span id={`${prefix}-${index}`} className="account__text">
-              <Text text={text} />
+              <GlossaryContext value={hasTerms && 'steps'}>
+                <Text text={text} />
+              </GlossaryContext>
             </span>{' '}
             {time && <span className="account__time">{time}</span>}
           </li>
