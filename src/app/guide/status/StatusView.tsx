@@ -58,14 +58,12 @@ export function StatusView({ document }: { readonly document: StatusDocument }) 
 }
 
 function Body({ body }: { readonly body: NonNullable<StatusDocument['body']> }) {
+  const blocks = 'steps' in body ? body.lead : body.notice;
   return (
     <div className="status__place">
       <div className="status__body" tabIndex={'steps' in body ? undefined : 0}>
-        {'steps' in body ? (
-          <Steps {...body} />
-        ) : (
-          body.notice.map((block, index) => block.kind !== 'question' && <BlockView key={index} block={block} />)
-        )}
+        {blocks?.map((block, index) => block.kind !== 'question' && <BlockView key={index} block={block} />)}
+        {'steps' in body && <Steps {...body} />}
       </div>
     </div>
   );

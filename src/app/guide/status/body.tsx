@@ -40,18 +40,18 @@ function solutionOf({ facts: { retry }, language }: Situation): StatusDocument['
 
 /** Kubernetes' own message about a problem, and the command that shows more. The footer has the one that fixes it. */
 function evidenceOf(situation: Situation): Block[] {
-  const { problem, load, hasPanels, facts, language } = situation;
+  const { problem, load, action, culprit, hasPanels, facts, language } = situation;
   if (!hasPanels) return [];
   const offers = problem?.offers.filter(
     (block) => block.kind !== 'actions' && !(block.kind === 'command' && problem.fix && block.line === problem.undo),
   );
-  const remedy = facts.isPast ? undefined : (confirmation(situation) ?? reinstatement(language));
+  const remedy = facts.isPast ? undefined : (confirmation(culprit ?? action, situation) ?? reinstatement(language));
   return compact<Block>(remedy && command(remedy.line), ...(offers ?? []), !!load?.line && command(load.line));
 }
 
 /**
- * The first notice that matters more than the steps, or else the steps. The other notices and the `rest` of the
- * sentences are the details, which take that place when the user asks for them.
+ * The user's task, or else the steps under the first notice that matters more than they do. The other notices and the
+ * `rest` of the sentences are the details, which take that place when the user asks for them.
  */
 export function bodyOf(
   situation: Situation,
@@ -78,5 +78,6 @@ export function bodyOf(
   const hasDetails = rest.length + others.length > 0;
   if (picked.showsDetails && hasDetails)
     return { body: { notice: [...paragraphs(rest.join(' ')), ...(notice ?? []), ...others] }, hasDetails };
-  return { body: notice ? { notice } : list, hasDetails };
+  const isTask = notice === notices[0]![0];
+  return { body: list && !isTask ? { ...list, lead: notice } : notice && { notice }, hasDetails };
 }

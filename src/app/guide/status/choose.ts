@@ -19,6 +19,8 @@ export interface ChosenStatus extends Words {
   readonly eyebrow: string;
   /** The action whose steps are listed. */
   readonly action: ActionRecord | undefined;
+  /** The earlier action whose loss is why requests still fail. */
+  readonly culprit: ActionRecord | undefined;
   /** The other actions, the latest first: those that are in progress, and those that have a result. */
   readonly open: readonly ActionRecord[];
   readonly earlier: readonly ActionRecord[];
@@ -108,7 +110,8 @@ const sayAction: Say = (s) => ({ eyebrow: s.name, ...wordsOfAction(s.action!, s,
 const sayLoad: Say = (s) => ({ ...s.load!, ...(s.action && isLoadLeading(s) && { eyebrow: s.name }) });
 
 const sayProblem: Say = ({ problem, action, name, isPast, language }) => {
-  const isOwn = action && action.kind !== 'fault' && concerns(problem!, action);
+  const isSince = problem!.failsRequests && action?.requests?.failed && !action.requests.isShared;
+  const isOwn = action && action.kind !== 'fault' && (concerns(problem!, action) || isSince);
   return { ...problem!, eyebrow: isOwn ? name : translate('diagnosis', language)(isPast ? 'eyebrowPast' : 'eyebrow') };
 };
 

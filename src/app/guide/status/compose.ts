@@ -3,9 +3,12 @@ import { splitObjectKey } from '../../../read-cluster/objects.ts';
 import { translate } from '../../i18n/index.ts';
 import { droppedPod } from '../../kit/gestures/dropped-pod.ts';
 import { shortPodName } from '../../../read-cluster/pod-names.ts';
+import { podsIn, say } from '../../kit/steps/names.ts';
 import { store } from '../../state/index.ts';
 import { compact } from '../document/model.ts';
 import { bodyOf } from './body.tsx';
+import { voiceFor, wordsOfAction } from './choose.ts';
+import { orphanOf } from './focus.ts';
 import { footerOf } from './footer/footer.ts';
 import { hasHiddenValues, isImported } from './imported.ts';
 import { sentencesIn, type StatusDocument } from './model.ts';
@@ -48,6 +51,14 @@ function uncountedText({ facts: { filtered, hidesNames }, language }: Situation)
   ).join(' ');
 }
 
+/** Says why requests still fail, if that isn't the listed action's doing. */
+function culpritText({ culprit, facts, language }: Situation): string | false {
+  if (!culprit) return false;
+  const [voice, orphan] = [voiceFor(culprit, facts, language), orphanOf(culprit, facts)];
+  const pods = podsIn({ objects: [orphan ?? ''], count: 1 }, voice);
+  return say(voice, orphan ? 'stalls:stillLost' : 'stalls:still', { pods, ...wordsOfAction(culprit, facts, language) });
+}
+
 /** All that there is to say below the headline, the most important first. */
 function sentencesOf(situation: Situation): string[] {
   const { topic, text, action, load, facts, language } = situation;
@@ -66,6 +77,7 @@ function sentencesOf(situation: Situation): string[] {
     commandFailed === true && !isPast && (!action || !!action.result) && t('commandFailed.note'),
     isPreparing && retry.flaw && flawText(retry.flaw, retry, language),
     isLostOtherwise && t('zero.lost', { count: retry.fault!.requests!.failed }),
+    topic === 'action' && culpritText(situation),
     !action && caveat,
     hiddenText(situation),
     droppedPodText(situation),

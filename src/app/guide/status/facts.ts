@@ -3,7 +3,7 @@ import { givenBefore, isWorker, livePresetOf, podCodes, shop } from '../../../pr
 import type { ActionRecord, LivePresetId, MarkRecord, TallyRecord } from '../../../protocol/index.ts';
 import { parseTime, SECOND_US } from '../../../protocol/time.ts';
 import { hasPower } from '../../../read-cluster/nodes.ts';
-import { createdUs, splitObjectKey } from '../../../read-cluster/objects.ts';
+import { createdUs, isTerminating, splitObjectKey } from '../../../read-cluster/objects.ts';
 import { isActive, nodeNameOf } from '../../../read-cluster/pods.ts';
 import type { BareStep } from '../../kit/components/use-bare-step.ts';
 import { allowsStandIns, imageProblemsOf } from '../../kit/stand-ins/problems.ts';
@@ -14,7 +14,7 @@ import { failingShare, RECENT_US, requestOutcomesOf } from '../../kit/traffic/re
 import { stallOf, type Stall } from '../../kit/steps/stalls.ts';
 import { shownTrips } from '../../kit/steps/travelers.ts';
 import { actionsOf, isJustImported } from '../../state/queries/actions.ts';
-import { currentNamespace, isPast, isWorthSkipping, viewUs, type Store } from '../../state/index.ts';
+import { currentNamespace, isPast, isWorthSkipping, viewUs, type Store, type World } from '../../state/index.ts';
 import { controllerTiming } from '../../../read-cluster/timings.ts';
 import { mayBeChallenge } from './challenge.ts';
 import { forClass } from './class-facts.ts';
@@ -67,6 +67,8 @@ export interface StatusFacts {
   readonly silentNodes?: readonly SilentNode[];
   /** Why a recovery is stuck, by its action's ID. */
   readonly stalls?: ReadonlyMap<number, Stall>;
+  /** The keys of the lost pods without a controller that have no successor of the same name. */
+  readonly orphans?: readonly string[];
   /** The latest decision that belongs to no action, if it is recent. */
   readonly news?: MarkRecord | undefined;
   /** The user's first write is traveling to etcd, so its action has no record yet. */
@@ -142,6 +144,7 @@ export function readFacts(store: Store, given: Pick<StatusFacts, 'exploring' | '
     outageTotals: outageTotals(store.tallies, actions),
     silentNodes,
     stalls: stallsOf(store, actions),
+    orphans: actions.flatMap(({ result }) => result?.unreplaced ?? []).filter((key) => !hasSuccessor(world, key)),
     emptiedServices: emptiedServicesOf(store, actions),
     isSending: isSending(store, nowUs),
     news: newsOf(
@@ -216,6 +219,9 @@ function silentNodesOf(
     })
     .sort((a, b) => a.dueUs - b.dueUs);
 }
+
+const hasSuccessor = (world: World, pod: string): boolean =>
+  [pod, pod.replace('pods/', 'deployments/')].some((key) => world.object(key) && !isTerminating(world.object(key)!));
 
 /** The diagnosis knows what a cluster autoscaler does about pods that fit nowhere. */
 function stallsOf({ world, topology }: Store, actions: readonly ActionRecord[]): Map<number, Stall> {

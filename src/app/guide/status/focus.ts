@@ -1,7 +1,6 @@
 // Decides which action and which problem the status is about. `choose.ts` then chooses the headline.
 import type { ActionRecord } from '../../../protocol/index.ts';
 import { isOfService, stepOf } from '../../kit/steps/names.ts';
-import { isUnowned } from '../../kit/steps/steps.ts';
 import type { Diagnosis, KnownProblem } from './diagnosis/diagnoser.ts';
 import type { StatusFacts } from './facts.ts';
 import { isOneOf } from '../../../protocol/collections.ts';
@@ -71,15 +70,26 @@ const AFTERMATH = /^(noEndpoints|selector|podStopped|volume|claim|resources|unhe
 function explainsLoss(action: ActionRecord, { stalls }: StatusFacts): boolean {
   const isRecovery = /^node-(failure|repair)$/.test(action.kind) || isOfService(action);
   return (
-    stalls?.has(action.id) ||
-    ((isRecovery || !!stepOf(action, 'attached')) && ((!action.result && !action.wait?.obstacle) || isUnowned(action)))
+    stalls?.has(action.id) || ((isRecovery || !!stepOf(action, 'attached')) && !action.result && !action.wait?.obstacle)
   );
+}
+
+/** The first pod that a node's failure or drain left without a replacement, unless the user has since made one. */
+export const orphanOf = ({ result, subjects }: ActionRecord, { orphans }: StatusFacts): string | undefined =>
+  subjects[0]?.startsWith('nodes/') ? result?.unreplaced.find((key) => orphans?.includes(key)) : undefined;
+
+/** The earlier action whose loss may be why requests still fail after the listed one. */
+function culpritOf(action: ActionRecord | undefined, facts: StatusFacts): ActionRecord | undefined {
+  if (!action?.result || !areUsersFailing(facts) || orphanOf(action, facts)) return undefined;
+  return facts.actions.findLast((one) => facts.stalls?.has(one.id) || orphanOf(one, facts));
 }
 
 /** Whether the headline of an outage, or the steps of an action on a node, tell of a problem already. */
 function isTold(problem: KnownProblem, action: ActionRecord | undefined, facts: StatusFacts) {
   const { outage, actions } = facts;
-  const losses = actions.filter((one) => (one === action || !one.result) && explainsLoss(one, facts));
+  const losses = actions.filter(
+    (one) => orphanOf(one, facts) ?? ((one === action || !one.result) && explainsLoss(one, facts)),
+  );
   const isOfNodes =
     problem.isNodeFailure || (problem.cause === 'powerOff' && losses.some(({ wait }) => wait?.obstacle));
   const isAftermath = isOfNodes || (AFTERMATH.test(problem.cause) && !problem.mistake);
@@ -152,6 +162,7 @@ export function focusOf(facts: StatusFacts, diagnosis: Diagnosis, picked: Picked
   const load = diagnosis.load?.isStrained || isAboutLoad(action) || isCure ? diagnosis.load : undefined;
   const problems = diagnosis.problems.filter((one) => !(load && one.isOverloadEffect));
   const untold = problems.filter((one) => !isTold(one, action, facts));
+  const told = problems.filter((one) => !untold.includes(one));
   const problem = chosen
     ? untold.find((one) => isObstacleOf(one, chosen))
     : (problems.find(({ id }) => id === picked.problem) ?? untold.find((one) => outranks(one, action, facts)));
@@ -160,5 +171,6 @@ export function focusOf(facts: StatusFacts, diagnosis: Diagnosis, picked: Picked
   const earlier = others.filter((one) => one.result && !isPassed(one, actions[actions.indexOf(one) + 1]));
   const isWithAction = (one: KnownProblem): boolean => others.some((other) => isObstacleOf(one, other));
   const listed = untold.filter((one) => !isRedundant(one, action, facts) && !isWithAction(one));
-  return { action, open, earlier, load, problem, listed, told: problems.filter((one) => !untold.includes(one)) };
+  const culprit = told.some((one) => one.failsRequests) ? culpritOf(action, facts) : undefined;
+  return { action, culprit, open, earlier, load, problem, listed, told };
 }

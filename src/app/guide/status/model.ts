@@ -10,6 +10,8 @@ export interface StepList {
   readonly steps: readonly ListedStep[];
   /** Whether more steps may follow. The latest one is then marked. */
   readonly isGrowing: boolean;
+  /** What has to be read first, such as a container's last log line. */
+  readonly lead?: readonly Block[] | undefined;
 }
 
 /** Entries of the ⋯ menu that belong together. `isFolded` puts them in a submenu. */

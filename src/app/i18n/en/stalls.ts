@@ -65,6 +65,8 @@ export const stalls = {
     text: "The taint lets it remove the node's pods and take their disks without the kubelet.",
   },
   card: 'Waits for {{pods}} to stop',
+  still: '**Requests still fail:** {{title}}',
+  stillLost: '**Requests still fail:** no controller replaced {{pods}}.',
   unowned: '**No controller** replaces {{pods}}',
   confirm: 'Confirm that {{node}} is off',
   deploy: 'Run {{name}} in a Deployment',

@@ -64,6 +64,8 @@ export const stalls: Translation<typeof english> = {
     text: '이 테인트가 있으면 kubelet 없이도 노드의 파드를 제거하고 디스크를 분리할 수 있습니다.',
   },
   card: '{{pods}}의 종료 대기',
+  still: '**요청은 여전히 실패합니다:** {{title}}',
+  stillLost: '**요청은 여전히 실패합니다:** {{pods}}을(를) 대체할 컨트롤러가 없었습니다.',
   unowned: '{{pods}}을(를) 대체할 **컨트롤러 없음**',
   confirm: '{{node}}이(가) 꺼졌다고 확인',
   deploy: '{{name}}을(를) 디플로이먼트로 실행',

@@ -1,6 +1,5 @@
 import { isOneOf } from '../../../../protocol/collections.ts';
-import { usesKubeadm, type ActionRecord, type Change, type ObjectRecord } from '../../../../protocol/index.ts';
-import { SECOND_US } from '../../../../protocol/time.ts';
+import { usesKubeadm, type ActionRecord } from '../../../../protocol/index.ts';
 import { splitObjectKey } from '../../../../read-cluster/objects.ts';
 import { translate, useTexts, type Language } from '../../../i18n/index.ts';
 import { editBehavior } from '../../../kit/stand-ins/edit-behavior.ts';
@@ -13,7 +12,7 @@ import { compact, type Action, type Block } from '../../document/model.ts';
 import { lessonActions } from '../next/lesson-actions.ts';
 import type { StatusFacts } from '../facts.ts';
 import { regainNode } from '../next/try-next.ts';
-import { reinstatement } from '../footer/remedy.ts';
+import { reinstatement, versionAt } from '../footer/remedy.ts';
 import type { Explanation } from './explain.ts';
 import { mayChange, namespaceFlag, navigate, store, toView } from '../../../state/index.ts';
 import './diagnosis.css';
@@ -61,10 +60,7 @@ const isEmptying = ({ kind, subjects }: ActionRecord): boolean =>
 
 /** Creates a deleted Service again, as it last was. It gets new addresses. */
 function recreateAction(key: string, language: Language): Action | undefined {
-  const { world } = store();
-  const { atUs = Infinity } = actionsOf(world).findLast(({ subjects }) => subjects.includes(key)) ?? {};
-  const changes = world.between(atUs - 1, atUs + SECOND_US) as readonly Change[];
-  const deleted = changes.find((one) => one.key === key && !one.after)?.before as ObjectRecord | undefined;
+  const deleted = versionAt(key, actionsOf(store().world).findLast(({ subjects }) => subjects.includes(key))?.atUs);
   if (!deleted || !mayChange(key)) return undefined;
   const [{ name = '', namespace, labels }, spec] = [deleted.object.metadata, deleted.object['spec']];
   const kept = spec.clusterIP === 'None' ? spec : { ...spec, clusterIP: undefined, clusterIPs: undefined };

@@ -61,11 +61,11 @@ const fix: Offer = ({ topic, problem, otherProblems, load }) =>
 
 /** Confirming that a node is off is the remedy only if another node can then run its pod. */
 const remedy: Offer = (situation) => {
-  const { topic, action, facts, language } = situation;
+  const [{ topic, facts, language }, action] = [situation, situation.culprit ?? situation.action];
   const cause = action && facts.stalls?.get(action.id)?.cause;
   if (topic !== 'action' || !(cause ?? action?.result)) return false;
-  if (cause === 'unconfirmed' || cause === 'disk') return confirmation(situation);
-  return reinstatement(language) ?? deployment(situation);
+  const own = cause === 'unconfirmed' || cause === 'disk' ? confirmation(action, situation) : reinstatement(language);
+  return cause ? (own ?? repairAction(language)) : (deployment(action!, situation) ?? own);
 };
 
 const problemActions: Offer = ({ problem, hasPanels }) =>
@@ -188,7 +188,7 @@ export const OFFERS: readonly (readonly [Place, Offer])[] = [
   ['quiet', now(({ language }) => repairAction(language))],
   ['quiet', details],
   ['quiet', now(replay)],
-  ['menu', now(confirmation)],
+  ['menu', now((situation) => confirmation(situation.action, situation))],
   ['quiet', problemActions],
   ['quiet', filter],
   ['quiet', now((situation) => rewindsOf(situation).pull)],

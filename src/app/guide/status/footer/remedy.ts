@@ -1,13 +1,17 @@
 // What ends a stuck recovery from a node's failure.
 import type { Volume } from 'kubernetes-types/core/v1.d.ts';
+import type { ActionRecord, Change, ObjectRecord } from '../../../../protocol/index.ts';
+import { SECOND_US } from '../../../../protocol/time.ts';
 import { isOutOfService, isPoweredOff } from '../../../../read-cluster/nodes.ts';
 import { isReady, objectsOf } from '../../../../read-cluster/objects.ts';
 import { OUT_OF_SERVICE_TAINT } from '../../../../read-cluster/obstacles.ts';
 import { nodeNameOf } from '../../../../read-cluster/pods.ts';
 import { translate, type Language } from '../../../i18n/index.ts';
 import { kubectl } from '../../../kit/gestures/actions.ts';
+import { stepOf } from '../../../kit/steps/names.ts';
 import { mayChange, store } from '../../../state/index.ts';
 import type { Action } from '../../document/model.ts';
+import { orphanOf } from '../focus.ts';
 import type { Situation } from '../situation.ts';
 
 /** An offer, with the command that it runs. */
@@ -29,7 +33,7 @@ export function confirmOff(node: string, language: Language): Remedy | undefined
 }
 
 /** That taint, if the action waits for it. */
-export function confirmation({ action, facts, language }: Situation): Remedy | undefined {
+export function confirmation(action: ActionRecord | undefined, { facts, language }: Situation): Remedy | undefined {
   const pod = action?.wait?.obstacle === 'unconfirmed' && store().world.object(action.wait.objects[0]!);
   const stall = action && facts.stalls?.get(action.id);
   return confirmOff(pod ? nodeNameOf(pod) : stall?.cause === 'disk' ? stall.node : '', language);
@@ -42,14 +46,18 @@ export function reinstatement(language: Language): Remedy | undefined {
   return node ? taint(node, '-', translate('next', language)('untaint', { node })) : undefined;
 }
 
+/** An object as it was before its first change in the second from `atUs` on. */
+export function versionAt(key: string, atUs = Infinity): ObjectRecord | undefined {
+  const changes = store().world.between(atUs - 1, atUs + SECOND_US) as readonly Change[];
+  return changes.find((one) => one.key === key && one.before)?.before as ObjectRecord | undefined;
+}
+
 /** Runs a lost pod that had no controller again, in a Deployment of the same name. */
-export function deployment({ action, language }: Situation): Action | undefined {
-  const { world } = store();
-  const key = action?.result?.unreplaced[0] ?? '';
-  const pod = world.object(key)?.object;
-  if (pod?.['spec'].restartPolicy !== 'Always' || !mayChange(key)) return undefined;
+export function deployment(action: ActionRecord, { facts, language }: Situation): Action | undefined {
+  const [{ world }, key] = [store(), orphanOf(action, facts)];
+  const pod = key && (world.object(key) ?? versionAt(key, stepOf(action, 'evicted')?.atUs))?.object;
+  if (!pod || pod['spec'].restartPolicy !== 'Always' || !mayChange(key)) return undefined;
   const [{ name = '', namespace, labels = { app: name } }, spec] = [pod.metadata, pod['spec']];
-  if (world.object(`deployments/${namespace}/${name}`)) return undefined;
   // The API server adds the ServiceAccount's token to each pod.
   const withoutToken = (_: string, value: unknown): unknown =>
     Array.isArray(value) ? value.filter((one: Partial<Volume>) => !one.name?.startsWith('kube-api-access-')) : value;

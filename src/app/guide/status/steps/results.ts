@@ -248,7 +248,8 @@ export function resultSentences(
   const telling = { action, result, voice, t, timeOf, failed: failedIn(action, facts) };
   const isFollowed = result.outcome !== 'superseded' && result.outcome !== 'dropped';
   const attempt = facts.retry?.fault?.id === action.id && !facts.retry.flaw ? facts.retry : undefined;
-  if (action.kind === 'node-failure' && isFollowed) return compact(...failureSentences(telling, attempt));
+  if (action.kind === 'node-failure' && (isFollowed || result.unreplaced.length > 0))
+    return compact(...failureSentences(telling, attempt));
   // The requests that fail during a repair belong to what it repairs.
   const isRepair =
     action.kind === 'node-repair' || isOfService(action) || (action.kind === 'start' && action.requests?.isShared);
