@@ -1,4 +1,7 @@
 // A figure is a clean picture of what the stage shows: no tabs or controls, and no empty space around it.
+import { currentLanguage } from '../i18n/index.ts';
+import { doneSteps } from '../kit/steps/steps.ts';
+import { store } from '../state/index.ts';
 import { keyOfStage, pngOf, stageElement } from './picture.ts';
 import { settleStage } from './settle.ts';
 import { escapeXml, tag } from './svg/markup.ts';
@@ -28,10 +31,12 @@ export const subjectElement = (): HTMLElement =>
   stageElement().querySelector<HTMLElement>('.stage__view figure') ??
   stageElement();
 
-/** The name of the view, and what the guide says about this moment. */
+/** The name of the view, and the step whose moment is shown, or else the guide's headline. */
 export function captionOfStage(): string {
   const view = stageElement().querySelector('.stage__view figure')?.ariaLabel;
-  const headline = document.querySelector('.column__guide .guide__title')?.textContent;
+  const [{ moment }, voice] = [store().stepView, { language: currentLanguage(), hidesNames: store().isInClass }];
+  const step = moment && doneSteps(moment.action, voice)[moment.number - 1]!.text.replace(/[*`]/g, '');
+  const headline = step ?? document.querySelector('.column__guide .guide__title')?.textContent;
   return [view, headline].filter(Boolean).join(': ');
 }
 

@@ -13,10 +13,12 @@ function inFull(mark: MarkRecord, language: Language): string | undefined {
   return translate('status', language)('ran', { line: `${method} ${about}`.trim() });
 }
 
-/** What the guide said at the moment that is shown, with `mark` as the latest event. */
-export function captionOf(store: Store, mark: MarkRecord | undefined, language: Language): Words {
+/** What the guide said at the moment that is shown, with `mark` as the latest event, in a clip from `fromUs`. */
+export function captionOf(store: Store, mark: MarkRecord | undefined, language: Language, fromUs: number): Words {
   const facts = { ...readFacts(store), cluster: 'other', isPast: false, retry: undefined, invitesPull: false } as const;
-  const { topic, title, text } = chooseStatus(facts, language);
+  const actions = facts.actions.filter(({ result }) => !result || result.atUs >= fromUs);
+  const news = facts.news && facts.news.atUs >= fromUs ? facts.news : undefined;
+  const { topic, title, text } = chooseStatus({ ...facts, actions, news }, language);
   const event = mark && inFull(mark, language);
   // A summary's text suggests what to do next, which doesn't apply to a recording.
   if (topic === 'summary') return { title: event ?? title };

@@ -46,7 +46,7 @@ async function record(source: TimeRange | StoryRef, options: RecordOptions): Pro
       signal.throwIfAborted();
       onProgress(index + 1, frames.length);
       await show(frame, signal);
-      const caption = frame.step?.caption ?? captionOf(store(), frame.mark, language);
+      const caption = frame.step?.caption ?? captionOf(store(), frame.mark, language, frames[0]!.atUs);
       const clock = formatVirtual(frame.atUs) + (frame.pace === 'wait' ? ` ▸▸ ${t('fastForward')}` : '');
       texts.add(textOfStage()).add(`${caption.title} ${caption.text ?? ''}`);
       const pixels = canvas.draw(await imageOf(stageElement()), clock, caption, (index + 1) / frames.length);
