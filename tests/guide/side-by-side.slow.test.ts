@@ -55,13 +55,13 @@ test("cutting the control plane's machine from its own API server is no outage, 
   expect((await status()).facts.outage?.component).toBe('etcd');
 });
 
-test("the control plane's loss of power is told as the API's outage", async () => {
+test("the control plane's loss of power is told as its outage", async () => {
   const { fault, status, wait } = await open();
   await fault('power-off', 'control-plane');
   await wait(5);
   expect((await status()).headline).toMatchObject({
     eyebrow: 'You powered off control-plane',
-    title: 'The Kubernetes API is unavailable.',
+    title: 'The control plane is off, but pods keep running.',
   });
 });
 

@@ -66,6 +66,9 @@ export type StepKind =
   | 'lost-lease'
   | 'leader'
   | 'serving'
+  /** What ended with a control plane machine's power, and what went on. `verb` says which part. */
+  | 'halted'
+  | 'unaffected'
   /** The effects of load. */
   | 'spread'
   | 'busy'

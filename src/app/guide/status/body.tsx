@@ -7,6 +7,7 @@ import { compact, paragraphs, type Block } from '../document/model.ts';
 import { isOwnNamespaceEmpty } from './choose.ts';
 import type { StatusDocument } from './model.ts';
 import { confirmation, reinstatement } from './footer/remedy.ts';
+import { isApiDown } from './outage-words.ts';
 import { stopActions } from './rewinds.ts';
 import { stepListOf, toldAction, type Situation } from './situation.ts';
 import { changesOf, winningDrain } from './zero/words.ts';
@@ -45,7 +46,8 @@ function evidenceOf(situation: Situation): Block[] {
   const offers = problem?.offers.filter(
     (block) => block.kind !== 'actions' && !(block.kind === 'command' && problem.fix && block.line === problem.undo),
   );
-  const remedy = facts.isPast ? undefined : (confirmation(culprit ?? action, situation) ?? reinstatement(language));
+  const canRun = !facts.isPast && !isApiDown(facts);
+  const remedy = canRun && (confirmation(culprit ?? action, situation) ?? reinstatement(language));
   return compact<Block>(remedy && command(remedy.line), ...(offers ?? []), !!load?.line && command(load.line));
 }
 

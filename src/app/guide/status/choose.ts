@@ -1,5 +1,6 @@
 // Decides what the status says. The page, the storm, clips and tests all ask `chooseStatus`.
 import type { ActionRecord } from '../../../protocol/index.ts';
+import { isOneOf } from '../../../protocol/collections.ts';
 import { nameIn } from '../../../read-cluster/objects.ts';
 import { formatVirtual, translate, type Language, type Translate } from '../../i18n/index.ts';
 import { actionName, stepOf, type Voice } from '../../kit/steps/names.ts';
@@ -10,7 +11,7 @@ import type { StatusFacts } from './facts.ts';
 import { areUsersFailing, concerns, focusOf, isAboutLoad, isAboutProcess, type Picked } from './focus.ts';
 import type { LoadStatus } from './load/load-status.ts';
 import { describeDecision } from './news.ts';
-import { outageWords } from './outage-words.ts';
+import { outageWords, powerLossWords } from './outage-words.ts';
 import { isAboutRun } from './zero/attempt.ts';
 import { challengeWords, verdictWords } from './zero/words.ts';
 
@@ -39,6 +40,8 @@ interface Scene extends StatusFacts, Pick<ChosenStatus, 'action' | 'problem' | '
   readonly t: Translate<'status'>;
   /** The action's name, or else the usual eyebrow. */
   readonly name: string;
+  /** The story of a loss of power that involves the control plane. */
+  readonly powerLoss: Words | undefined;
 }
 
 type Say = (scene: Scene) => Words & { readonly eyebrow?: string };
@@ -106,19 +109,20 @@ function isLoadLeading({ action, load, problem }: Scene): boolean {
 const lacksImage = ({ imageProblems, action }: Scene) =>
   imageProblems?.some(({ cause }) => cause === 'unknown') && (!action || /^(create|roll)/.test(action.kind));
 
-const sayAction: Say = (s) => ({ eyebrow: s.name, ...wordsOfAction(s.action!, s, s.language) });
+const sayAction: Say = (s) => ({ eyebrow: s.name, ...(s.powerLoss ?? wordsOfAction(s.action!, s, s.language)) });
 const sayLoad: Say = (s) => ({ ...s.load!, ...(s.action && isLoadLeading(s) && { eyebrow: s.name }) });
 
-const sayProblem: Say = ({ problem, action, name, isPast, language }) => {
+const sayProblem: Say = ({ problem, action, name, isPast, outage, language }) => {
   const isSince = problem!.failsRequests && action?.requests?.failed && !action.requests.isShared;
-  const isOwn = action && action.kind !== 'fault' && (concerns(problem!, action) || isSince);
+  const isOfOutage = action?.params['fault'] && (action.result ? stepOf(action, 'halted') : outage);
+  const isOwn = action && action.kind !== 'fault' && (concerns(problem!, action) || isSince || isOfOutage);
   return { ...problem!, eyebrow: isOwn ? name : translate('diagnosis', language)(isPast ? 'eyebrowPast' : 'eyebrow') };
 };
 
 const sayOutage: Say = (scene) => {
-  const [{ action, name }, words] = [scene, outageWords(scene.outage!, scene.language)];
-  // A component that is back only has to become the leader again.
-  const { title } = action?.kind === 'start' && action.wait?.kind === 'lease' ? sayAction(scene) : words;
+  const [{ action, name }, words] = [scene, scene.powerLoss ?? outageWords(scene.outage!, scene.language)];
+  // A component that is back only has to start, and to become the leader again.
+  const { title } = action?.kind === 'start' && isOneOf(action.wait?.kind, 'boot', 'lease') ? sayAction(scene) : words;
   return { ...words, title, ...(action && !action.result && { eyebrow: name }) };
 };
 
@@ -186,7 +190,9 @@ export function chooseStatus(
   const { told, listed, ...focus } = focusOf(facts, diagnosis, picked);
   const [{ action, problem }, t] = [focus, translate('status', language)];
   const name = (action && nameForViewer(action, facts, language)) ?? t('eyebrow');
-  const scene = { ...facts, ...focus, picked, language, t, name };
+  const lookupsFail = diagnosis.problems.some(({ cause }) => cause === 'dnsDown');
+  const powerLoss = action && powerLossWords(action, facts, lookupsFail, language);
+  const scene = { ...facts, ...focus, picked, language, t, name, powerLoss };
   const [, topic, , words] = SITUATIONS.find(([, , when]) => when(scene))!;
   const { eyebrow = t('eyebrow'), title, text }: ReturnType<Say> = words(scene);
   const own = told.find((one) => action && !action.result && concerns(one, action));

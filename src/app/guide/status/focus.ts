@@ -3,6 +3,7 @@ import type { ActionRecord } from '../../../protocol/index.ts';
 import { isOfService, stepOf } from '../../kit/steps/names.ts';
 import type { Diagnosis, KnownProblem } from './diagnosis/diagnoser.ts';
 import type { StatusFacts } from './facts.ts';
+import { lostDns } from './outage-words.ts';
 import { isOneOf } from '../../../protocol/collections.ts';
 import { leadingAction } from '../../state/queries/actions.ts';
 
@@ -94,7 +95,10 @@ function isTold(problem: KnownProblem, action: ActionRecord | undefined, facts: 
     problem.isNodeFailure || (problem.cause === 'powerOff' && losses.some(({ wait }) => wait?.obstacle));
   const isAftermath = isOfNodes || (AFTERMATH.test(problem.cause) && !problem.mistake);
   if (!outage && isAftermath && losses.some((one) => affects(one, problem))) return true;
+  if (problem.cause === 'dnsDown' && action?.params['fault'] && !action.result && lostDns(facts)) return true;
   if (!problem.isNodeFailure) return problem.isOutage;
+  const isOwn = (one: ActionRecord): boolean => isAboutProcess(one) && one.subjects.includes(problem.keys[0]!);
+  if (!problem.failsRequests && actions.some(isOwn)) return true;
   if (!problem.failsRequests && problem.keys.includes(`nodes/${outage?.actor.split('/')[0]}`)) return true;
   // An outage is the headline before any open action but the listed one, and mustn't hide why requests fail.
   const shown = actions.filter((one) => one === action || (!one.result && !(outage && problem.failsRequests)));

@@ -44,7 +44,8 @@ const REASON_US = 2_000_000;
 /** Whether the action's steps already tell the decision. */
 export function isStepOf({ kind: action, steps, result }: ActionRecord, mark: MarkRecord): boolean {
   // A kubelet also registers its node after a restart.
-  const step = action === 'node-repair' && keyOf(mark) === 'joined' ? 'reported' : STEPS[keyOf(mark) ?? ''];
+  const isBack = keyOf(mark) === 'joined' && (action === 'node-repair' || action === 'start');
+  const step = isBack ? (action === 'start' ? 'booted' : 'reported') : STEPS[keyOf(mark) ?? ''];
   return steps.some(
     ({ kind, atUs }) =>
       kind === step && mark.atUs > atUs - REASON_US && mark.atUs < (result?.atUs ?? Infinity) + REASON_US,

@@ -213,7 +213,7 @@ export const stage = {
       leads: 'still the leader',
       nobody: 'no leader',
       former: 'old Lease still valid',
-      before: 'nothing changed',
+      before: 'still working',
       other: '{{other}} took over',
     },
     countdown: { silent: 'NotReady in', toleration: 'Eviction in', brief: 'Waits' },

@@ -233,7 +233,7 @@ export const stage: Translation<typeof english> = {
       leads: '여전히 리더',
       nobody: '리더 없음',
       former: '이전 Lease 유효',
-      before: '변화 없음',
+      before: '여전히 동작 중',
       other: '{{other}}에서 인계',
     },
     countdown: { silent: 'NotReady까지', toleration: '축출까지', brief: '대기' },

@@ -40,6 +40,7 @@ const OMITTED: Partial<Record<ActionKind, readonly StepKind[]>> = {
   'remove-node': ['unlisted', 'stopped', 'listed', 'removed'],
   'node-failure': ['tainted', 'listed', 'removed'],
   'node-repair': ['unlisted'],
+  start: ['ready', 'listed'],
   load: ['replicaset', 'measured', 'scheduled', 'listed', 'unlisted', 'removed', 'ready'],
   autoscale: ['replicaset', 'listed', 'unlisted', 'removed', 'ready'],
 };
@@ -88,12 +89,10 @@ export const isBlocked = ({ wait }: ActionRecord): boolean =>
 
 /** The steps that new pods went through come after the last step that creates one of the pods that they count. */
 function inCausalOrder(steps: ActionStep[]): ActionStep[] {
-  const created = steps.findLast(({ kind }) => kind === 'created');
-  if (!created) return steps;
-  const early = steps.slice(0, steps.indexOf(created)).filter(({ kind }) => OF_NEW_PODS.test(kind));
-  if (early.every(({ untilUs }) => untilUs < created.atUs)) return steps;
-  const moved = early.map((step) => ({ ...step, atUs: created.atUs, untilUs: Math.max(step.untilUs, created.atUs) }));
-  return steps.flatMap((step) => (step === created ? [step, ...moved] : early.includes(step) ? [] : step));
+  const createdUs = steps.findLast(({ kind }) => kind === 'created')?.atUs ?? 0;
+  if (!steps.some(({ kind, untilUs }) => kind === 'scheduled' && untilUs >= createdUs)) return steps;
+  const isEarly = ({ kind, atUs }: ActionStep): boolean => atUs <= createdUs && OF_NEW_PODS.test(kind);
+  return steps.map((step) => (isEarly(step) ? { ...step, atUs: createdUs + 1 } : step)).sort((a, b) => a.atUs - b.atUs);
 }
 
 /** Whether the list ends by saying that nothing replaces a pod. */
@@ -181,7 +180,11 @@ function variantOf(action: ActionRecord, step: ActionStep, voice: Voice): readon
       return [kind, { nodes: nodesIn(related, voice) }];
     case 'stuck':
       return [String(params['verb']), kubelets];
+    case 'halted':
+    case 'unaffected':
+      return [kind, { context: params['verb'] }];
     case 'started':
+      return [action.params['fault'] === 'power-on' && action.kind === 'start' ? 'dnsStarted' : kind, kubelets];
     case 'ready':
     case 'finished':
     case 'stopped':

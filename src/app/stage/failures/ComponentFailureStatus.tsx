@@ -13,7 +13,8 @@ export function ComponentFailureStatus({ outage, isBrief }: { readonly outage: O
       'bad',
       waiting > 0 ? t(isBrief ? 'waiting' : 'failure.stoppedWith', { count: waiting }) : t('failure.stopped'),
     );
-  if (isBrief) return plain(state === 'restarted' ? 'wait' : 'bad', t(`failure.state.${state}`));
+  if (isBrief || (believed === 'before' && fromUs === undefined))
+    return plain(state === 'restarted' ? 'wait' : 'bad', t(`failure.state.${state}`));
   return (
     <div className="failure-status failure-status--component">
       {state !== 'off' && (

@@ -9,6 +9,7 @@ import { mayBeChallenge } from '../challenge.ts';
 import { isOthers } from '../../../state/queries/classmates.ts';
 import type { StatusFacts } from '../facts.ts';
 import { isOverloadEffect, loadStatus, type LoadStatus } from '../load/load-status.ts';
+import { isApiDown } from '../outage-words.ts';
 import { type ClusterProblem, diagnoseWithRequests } from './diagnose.ts';
 import { explain, type Explanation, isOnlyMissing } from './explain.ts';
 import { sayIn } from './page-cluster.ts';
@@ -67,6 +68,7 @@ export async function diagnosisOf(facts: StatusFacts, language: Language): Promi
     .filter((one) => isOwn(namesIn(one)))
     .map((one) => ({ ...one, effects: one.effects?.filter((effect) => isOwn(namesIn(effect))) }))
     .map((problem) => explain(problem, { store: store(), facts, language, mistakes }))
+    .map((one) => (isApiDown(facts) ? { ...one, command: undefined, undo: undefined, edit: undefined } : one))
     .map((one) => ({
       ...one,
       isOverloadEffect: isOverloadEffect(one),

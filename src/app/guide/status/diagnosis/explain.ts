@@ -41,7 +41,7 @@ export interface Explanation {
   /** What a container that exited last logged, or '' if it logged nothing. */
   readonly logLine: string | undefined;
   /** The command that shows more, or the one that its text advises. */
-  readonly command: string;
+  readonly command: string | undefined;
   /** The command that undoes the rollout that it holds up. */
   readonly undo: string | undefined;
   /** The key of an object to offer for editing. */

@@ -2,6 +2,7 @@
 import { hasPower } from '../../../../read-cluster/nodes.ts';
 import { translate } from '../../../i18n/index.ts';
 import { runFault } from '../../../kit/faults/index.ts';
+import { stepOf } from '../../../kit/steps/names.ts';
 import { arrange } from '../../../feature-api/arrange.ts';
 import type { MenuAction } from '../../../feature-api/feature.ts';
 import { menuActions } from '../../../feature-api/index.ts';
@@ -15,6 +16,7 @@ import { lessonActions } from '../next/lesson-actions.ts';
 import { invitationOf } from '../next/invitations.ts';
 import { addShop } from '../next/shop.ts';
 import { tryNext } from '../next/try-next.ts';
+import { isApiDown } from '../outage-words.ts';
 import { anotherTry, endingOf, rewindsOf } from '../rewinds.ts';
 import { toldAction, type Situation } from '../situation.ts';
 import { DEMO_NODE } from '../usePullableNode.ts';
@@ -35,6 +37,9 @@ const now =
   (offer: Offer): Offer =>
   (situation) =>
     !situation.facts.isPast && offer(situation);
+
+/** Limits an offer that runs kubectl to when the API can answer. */
+const viaApi = (offer: Offer): Offer => now((situation) => !isApiDown(situation.facts) && offer(situation));
 
 const powerOff = (node: string, { language }: Situation): Action => ({
   label: translate('next', language)('powerOff', { node }),
@@ -80,7 +85,7 @@ function needsRepair(situation: Situation): boolean {
   const { topic, action, facts } = situation;
   if (topic === 'action') return action?.wait?.kind === 'repair' || action?.wait?.obstacle !== undefined;
   const isRecovering = facts.actions.some(({ kind, wait }) => kind === 'node-failure' && wait && !wait.obstacle);
-  return topic === 'outage' || (isFault(situation) && !isRecovering);
+  return action?.wait?.kind !== 'boot' && (topic === 'outage' || (isFault(situation) && !isRecovering));
 }
 
 /** In "Get it to zero", the node that the user has emptied is the one to power off. */
@@ -100,8 +105,9 @@ const hint: Offer = ({ facts: { retry }, picked: { showsHint }, pick, language }
   return retry && !retry.fault && { label, run: () => pick({ showsHint: !showsHint }) };
 };
 
-/** Nothing takes over after these waits, so a repair is the better offer. */
-const isFutile = ({ facts }: Situation): boolean => /^(ends|exit)$/.test(facts.wait?.[1] ?? '');
+/** Nothing takes over after these waits, or another machine has already, so a repair is the better offer. */
+const isFutile = ({ facts, action }: Situation): boolean =>
+  /^(ends|exit)$/.test(facts.wait?.[1] ?? '') || !!(action?.result && stepOf(action, 'unaffected'));
 
 /** Something new, once there is nothing left to watch. */
 const next: Offer = ({ topic, action, facts, language, hasPanels }) => {
@@ -165,9 +171,9 @@ export const OFFERS: readonly (readonly [Place, Offer])[] = [
   ['primary', lessonAfterWin],
   ['quiet', keepPlaying],
   ['primary', ({ hurry }) => hurry],
-  ['primary', now(remedy)],
-  ['primary', now(fix)],
-  ['primary', now(invitation)],
+  ['primary', viaApi(remedy)],
+  ['primary', viaApi(fix)],
+  ['primary', viaApi(invitation)],
   ['primary', now(({ load, topic, action }) => (topic === 'load' || !action?.result) && load?.cure)],
   ['primary', (situation) => situation.topic === 'problem' && !isFault(situation) && problemActions(situation)],
   ['primary', now((situation) => isFutile(situation) && repairAction(situation.language))],
@@ -185,10 +191,10 @@ export const OFFERS: readonly (readonly [Place, Offer])[] = [
   ['primary', now(next)],
   ['quiet', now(({ load }) => compact(load?.alternative, load?.cure))],
   ['quiet', ({ picked, ...situation }) => !!picked.showsDetails && details({ picked, ...situation })],
-  ['quiet', now(({ language }) => repairAction(language))],
+  ['quiet', now(({ action, language }) => action?.wait?.kind !== 'boot' && repairAction(language))],
   ['quiet', details],
   ['quiet', now(replay)],
-  ['menu', now((situation) => confirmation(situation.action, situation))],
+  ['menu', viaApi((situation) => confirmation(situation.action, situation))],
   ['quiet', problemActions],
   ['quiet', filter],
   ['quiet', now((situation) => rewindsOf(situation).pull)],

@@ -151,7 +151,8 @@ function waitText(action: ActionRecord, wait: ActionWait, facts: StatusFacts, vo
   if (kind === 'evict' && dueUs !== undefined) return say(voice, 'wait.evictAt', values);
   const isCatchingUp = kind === 'measure' && (action.kind !== 'load' || stepOf(action, 'queued'));
   if (isCatchingUp) return say(voice, 'wait.staysEmpty');
-  return say(voice, `wait.${kind}.step`, { ...values, context: objects[0]?.startsWith('nodes/') ? 'node' : undefined });
+  const isOfNode = kind === 'repair' ? action.params['fault'] === 'power-off' : objects[0]?.startsWith('nodes/');
+  return say(voice, `wait.${kind}.step`, { ...values, context: isOfNode ? 'node' : undefined });
 }
 
 /** How soon a timer ends the wait. The node controller may take a few seconds more to look. */

@@ -3,7 +3,7 @@ import type { ActionKind, ActionParams } from '../../../../protocol/index.ts';
 import type { Actor } from '../../../engine/index.ts';
 import type { Action } from './action.ts';
 import { isDraining } from './commands.ts';
-import { isUp } from './components.ts';
+import { isElected, isUp } from './components.ts';
 import type { Ledger } from './ledger.ts';
 import { isOutOfService, isTrue, nameOf } from './objects.ts';
 import { takeOverStuck } from './recovery.ts';
@@ -116,6 +116,9 @@ export function onFault(ledger: Ledger, { type, before, params, ...fault }: Faul
   }
   if (kind !== 'fault') follow(ledger, action, nodes, processes);
   else if (/^(crash|hang)-container$/.test(type)) action.riskUs = ledger.nowUs;
+  if (kind === 'stop' && type === 'power-off') onPowerLoss(ledger, action);
+  if (kind === 'start' && type === 'power-on')
+    for (const pod of targets.flatMap((node) => dnsPodsOn(ledger, node))) action.newPods.set(pod, ledger.nowUs);
 }
 
 /** Adds the deletion of a machine to the open action that removed its Node. */
@@ -174,4 +177,29 @@ function endOutage(ledger: Ledger, action: Action, processes: readonly Actor[]):
   if (action.processes.size > 0) return;
   action.lastUs = ledger.nowUs;
   ledger.finish(action, 'repaired');
+}
+
+const dnsPodsOn = ({ objects }: Ledger, node: string): string[] =>
+  objects.movableOn(node).filter((key) => key.startsWith('pods/kube-system/coredns-'));
+
+/** Adds what stops and what goes on, if the action has just powered off a machine with an API server. */
+function onPowerLoss(ledger: Ledger, action: Action): void {
+  const { components, cluster } = ledger;
+  const lost = [...action.processes];
+  if (!lost.some(({ component }) => component === 'kube-apiserver')) return;
+  const add = (kind: 'halted' | 'unaffected', verb: string, actor: string, object?: string): void =>
+    ledger.credit([action], { kind, actor, params: { verb }, ...(object && { object }) });
+  const obstacle = components.apiObstacle;
+  if (!obstacle) for (const { id } of cluster.assembly.apiservers.filter(isUp)) add('unaffected', 'standby', id);
+  for (const { id, component } of lost) if (component === obstacle) add('halted', obstacle, id);
+  for (const { id, component } of lost) if (obstacle && isElected(component)) add('halted', 'controllers', id);
+  const hosts = [...cluster.assembly.hosts.values()];
+  for (const { role, machine } of hosts)
+    if (obstacle && role === 'worker' && isUp(cluster.assembly.actors.get(`${machine.name}/kubelet`)))
+      add('unaffected', 'workers', `${machine.name}/kubelet`);
+  const servers = hosts.map(({ machine }) => machine).filter(({ name }) => dnsPodsOn(ledger, name).length > 0);
+  const dead = servers.filter(({ powered }) => !powered);
+  const verb = dead.length > 0 && dead.length < servers.length ? 'someDns' : 'dns';
+  for (const { name } of dead.length > 0 ? dead : servers)
+    add(dead.length > 0 ? 'halted' : 'unaffected', verb, `nodes/${name}`, `nodes/${name}`);
 }

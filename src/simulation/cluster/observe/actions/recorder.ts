@@ -18,7 +18,6 @@ import { followersOf, onPod, onWorkload } from './pod-effects.ts';
 import { podWait } from './pod-progress.ts';
 import { countRequests, requestsEndUs } from './requests.ts';
 import { onEndpointSlice, onRulesSynced, onService } from './service-effects.ts';
-import { waitFor } from './waiting.ts';
 
 /** What the log says about a command. */
 export interface CommandTraits {
@@ -269,12 +268,8 @@ function settle(ledger: Ledger, action: Action): void {
       podWait(ledger, action) ??
       nodeWaitAfterPods(ledger, action) ??
       loadWait(ledger, action));
-  const isHeld = needs !== undefined || ledger.nowUs < action.holdUntilUs;
-  // A node failure's result is its number of failed requests.
-  const isCounting = !isHeld && action.kind === 'node-failure' && ledger.nowUs < requestsEndUs(ledger, action);
-  const wait = isCounting ? waitFor('requests', []) : needs;
-  if (!deepEqual(wait, action.wait)) [action.wait, action.isDirty] = [wait, true];
-  if (isHeld || isCounting) return;
+  if (!deepEqual(needs, action.wait)) [action.wait, action.isDirty] = [needs, true];
+  if (needs !== undefined || ledger.nowUs < action.holdUntilUs) return;
   endLoad(ledger, action);
   if (action.evictions.size > 0) action.params = { ...action.params, refused: action.evictions.size };
   ledger.finish(action, outcomeOf(action, hasGivenUp));
