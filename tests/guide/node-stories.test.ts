@@ -1,4 +1,4 @@
-// What the guide tells about a dead node under each kind of workload. The sources are in docs/FIDELITY.md.
+// What the guide tells about a dead node under each kind of workload.
 import { expect, test } from 'vitest';
 import { openOwnApp, type Tier } from '../harness/own-app.ts';
 import { statusOf } from '../harness/status.ts';
@@ -48,7 +48,7 @@ test("a StatefulSet's pod waits until the node is confirmed off, and its disk th
     'EndpointSlice controller takes 3 pods out of the Services',
     'Taint eviction controller evicts 3 pods',
     'ReplicaSet controller creates 2 pods',
-    'StatefulSet controller waits for db-0 to stop',
+    'StatefulSet controller waits for db-0',
   ]);
   const details = await statusOf(store, 'en', { showsDetails: true });
   expect(JSON.stringify(details.document.body)).toContain(
@@ -56,7 +56,10 @@ test("a StatefulSet's pod waits until the node is confirmed off, and its disk th
   );
   const moved = await follow(90);
   expect(nodeOf('db')).not.toBe(node);
-  expect(moved).toMatchObject({ users: 'served', text: "`db-0` got the old pod's disk, with its data." });
+  expect(moved).toMatchObject({
+    users: 'served',
+    text: expect.stringMatching(/^`db-0` got the old pod's disk, with its data\. \d+ requests failed in all\.$/),
+  });
   expect(moved.steps).toContain(`Attach/detach controller attaches the disk to ${nodeOf('db')}`);
   await fault('power-on', node);
   expect(await after(60)).toMatchObject({

@@ -2,6 +2,7 @@ import { useRef, useState } from 'react';
 import { useTexts } from '../../i18n/index.ts';
 import { BlockView } from '../document/Blocks.tsx';
 import { useBodyBounds } from '../document/body-bounds.ts';
+import type { Block } from '../document/model.ts';
 import { CommandLine } from '../document/CommandLine.tsx';
 import { useHeadline } from '../document/headline.ts';
 import { GlossaryContext, Text, useGlossary } from '../document/Text.tsx';
@@ -50,6 +51,7 @@ export function StatusView({ document }: { readonly document: StatusDocument }) 
             </p>
           )}
         </div>
+        {body && 'steps' in body && body.lead && <div className="status__lead">{viewsOf(body.lead)}</div>}
         {body && <Body key={bodyKey} body={body} />}
       </div>
       <StatusFooter footer={footer} />
@@ -57,13 +59,14 @@ export function StatusView({ document }: { readonly document: StatusDocument }) 
   );
 }
 
+const viewsOf = (blocks: readonly Block[] = []) =>
+  blocks.map((block, index) => block.kind !== 'question' && <BlockView key={index} block={block} />);
+
 function Body({ body }: { readonly body: NonNullable<StatusDocument['body']> }) {
-  const blocks = 'steps' in body ? body.lead : body.notice;
   return (
     <div className="status__place">
       <div className="status__body" tabIndex={'steps' in body ? undefined : 0}>
-        {blocks?.map((block, index) => block.kind !== 'question' && <BlockView key={index} block={block} />)}
-        {'steps' in body && <Steps {...body} />}
+        {'steps' in body ? <Steps {...body} /> : viewsOf(body.notice)}
       </div>
     </div>
   );

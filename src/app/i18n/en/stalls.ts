@@ -4,7 +4,7 @@ export const stalls = {
     title: "{{pods}} can't be replaced yet.",
     text: '{{node}} might still be running the old pod, and its controller never runs two at once.',
     text_disk: '{{node}} might still be writing to the disk, and a second writer could corrupt it.',
-    step: '**{{controller}}** waits for {{pods}} to stop',
+    step: '**{{controller}}** waits for {{pods}}',
   },
   disk: {
     title: "{{pods}} can't get its disk yet.",

@@ -9,6 +9,7 @@ import { nodeNameOf } from '../../../read-cluster/pods.ts';
 import { templateOf } from '../../../read-cluster/workloads.ts';
 import type { World } from '../../state/index.ts';
 import { controllerIn, isOfService, podsIn, say, type Voice } from './names.ts';
+import { obstacleOf } from './steps.ts';
 
 /** Each has its texts in the `stalls` namespace. */
 type Cause =
@@ -75,7 +76,7 @@ function findingOf(world: World, { wait }: ActionRecord, pod: ObjectRecord): Fin
 export function stallOf(world: World, action: ActionRecord): Stall | undefined {
   const { wait, kind } = action;
   const isOfNode = /^node-(failure|repair)$/.test(kind) || isOfService(action);
-  const isKnown = /^(unconfirmed|disk|paused|tolerated)$/.test(wait?.obstacle ?? '');
+  const isKnown = wait?.obstacle && wait.obstacle !== obstacleOf(wait);
   const pod = (isKnown || (isOfNode && wait?.obstacle === 'unschedulable')) && world.object(wait!.objects[0]!);
   const [cause, node = '', values] = (pod && findingOf(world, action, pod)) || [];
   if (!pod || !cause) return undefined;

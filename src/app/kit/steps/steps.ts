@@ -1,6 +1,7 @@
 // The numbered steps of an action, in words.
 import {
   type ActionKind,
+  type ActionObstacle,
   type ActionRecord,
   type ActionStep,
   type ActionWait,
@@ -262,9 +263,13 @@ function textOf(action: ActionRecord, step: ActionStep, voice: Voice): string {
 export const stepText = (action: ActionRecord, step: ActionStep, voice: Voice): string =>
   textOf(action, isInRounds(action) ? firstOf(step) : step, voice);
 
+/** The obstacle in general terms. A stall has the exact words for those that a failed node causes. */
+export const obstacleOf = ({ obstacle = 'node' }: ActionWait): ActionObstacle =>
+  /^(unconfirmed|disk|paused|tolerated)$/.test(obstacle) ? 'node' : obstacle;
+
 /** What doesn't happen because of an obstacle, and until when. */
 export function blockedText(wait: ActionWait, voice: Voice): string {
-  const values = { pods: podsIn(wait, voice), until: say(voice, `blocked.until.${wait.obstacle}`) };
+  const values = { pods: podsIn(wait, voice), until: say(voice, `blocked.until.${obstacleOf(wait)}`) };
   return say(voice, `blocked.${wait.kind}`, { ...values, defaultValue: say(voice, 'blocked.other', values) });
 }
 

@@ -15,7 +15,7 @@ const numberLook = (state: string, isNow: boolean): string =>
   isNow ? 'number--now' : state === 'done' ? '' : 'number--next';
 
 /** The numbered list "What happened". See `selectStep` for what selecting a step does. */
-export function Steps({ action, steps, isGrowing, lead }: StepList) {
+export function Steps({ action, steps, isGrowing }: StepList) {
   const { t } = useTexts('steps');
   const prefix = useId();
   const hasTerms = useGlossary(true);
@@ -32,10 +32,10 @@ export function Steps({ action, steps, isGrowing, lead }: StepList) {
   const isAtEnd = useRef(true);
   useEffect(() => {
     const box = list.current!.closest<HTMLElement>('.status__body');
-    if (!box || !isGrowing || lead) return void (box && (box.scrollTop = 0));
+    if (!box || !isGrowing) return void (box && (box.scrollTop = 0));
     box.onscroll = () => (isAtEnd.current = box.scrollTop + box.clientHeight > box.scrollHeight - 8);
     return afterResize(box, () => void (isAtEnd.current && (box.scrollTop = box.scrollHeight)));
-  }, [isGrowing, steps.length, !lead]);
+  }, [isGrowing, steps.length]);
   const pager = useStepPager(list, { action, steps }, selected ?? current);
   return (
     <div className="account">

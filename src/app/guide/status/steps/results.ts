@@ -261,6 +261,7 @@ export function resultSentences(
   return compact(
     ...ownSentences(telling),
     growth,
+    isOfService(action) && !!telling.failed && t('inAll', { count: telling.failed }),
     isShared && !failed && t('uncounted'),
     // The action that took over counts them too.
     failed > 0 && isFollowed && t(isShared ? 'together' : 'meanwhile', { count: failed, context }),

@@ -22,6 +22,7 @@ import {
   isOfOneNode,
   isUnowned,
   listsWait,
+  obstacleOf,
   shortTime,
   type ListedStep,
 } from '../../../kit/steps/steps.ts';
@@ -116,7 +117,7 @@ export function waitWords(action: ActionRecord, facts: StatusFacts, voice: Voice
   const { wait, kind, steps } = action;
   const stall = facts.stalls?.get(action.id);
   if (stall) return stallWords(stall, voice);
-  if (wait?.obstacle) return { title: say(voice, `blocked.title.${wait.obstacle}`, valuesOf(action, wait, voice)) };
+  if (wait?.obstacle) return { title: say(voice, `blocked.title.${obstacleOf(wait)}`, valuesOf(action, wait, voice)) };
   if (action.params['verb'] === 'out-of-service' && !stepOf(action, 'stopped') && wait && wait.kind !== 'evict') {
     const values = { name: subjectOf(action, voice) };
     return { title: say(voice, 'stalls:released.title', values), text: say(voice, 'stalls:released.text') };
