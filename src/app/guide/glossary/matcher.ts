@@ -36,7 +36,7 @@ const escaped = (word: string): string => word.replace(/[.*+?^${}()|[\]\\]/g, '\
 type Glossary = Translation<typeof glossary>;
 
 export const termsOf = ({ terms }: Glossary): Term[] =>
-  Object.entries(terms).map(([english, term]) => ({ english, ...term }));
+  Object.entries(terms).map(([english, term]) => ({ english, word: english, ...term }));
 
 export interface Matcher {
   readonly pattern: RegExp;

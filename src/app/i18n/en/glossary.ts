@@ -1,4 +1,4 @@
-/** Kubernetes terms, keyed by the English term, which Korean readers see too. */
+/** Kubernetes terms, keyed by the English term, which Korean readers see next to their own `word`. */
 export const glossary = {
   title: 'Glossary',
   search: 'Search terms',
@@ -9,266 +9,201 @@ export const glossary = {
   notTerms: '',
   terms: {
     cluster: {
-      word: 'cluster',
       text: 'A control plane and a set of nodes that run containerized apps.',
     },
     node: {
-      word: 'node',
       text: 'A physical or virtual machine that runs pods.',
     },
     'control plane': {
-      word: 'control plane',
       text: 'The components that manage the cluster: the API server, etcd, the scheduler and the controller manager. Running pods keep running without it.',
     },
     'kube-apiserver': {
-      word: 'kube-apiserver',
       text: 'The API server. All components and kubectl read and write objects through it, and it checks their permissions.',
     },
     etcd: {
-      word: 'etcd',
       text: 'The key-value store that holds every object, including its desired state and its status.',
     },
     scheduler: {
-      word: 'scheduler',
       text: 'The component that assigns each new pod to a node. The kubelet on that node then starts it.',
     },
     'controller manager': {
-      word: 'controller manager',
       text: 'The component that runs the built-in controllers, such as the Deployment and ReplicaSet controllers.',
     },
     'cloud controller manager': {
-      word: 'cloud controller manager',
       text: "The component that connects the cluster to a cloud provider's machines, routes and load balancers.",
     },
     controller: {
-      word: 'controller',
       text: 'A control loop that watches objects and makes their actual state match the desired state.',
     },
     kubelet: {
-      word: 'kubelet',
       text: "The agent on each node. It runs the node's pods and reports their status.",
     },
     'kube-proxy': {
-      word: 'kube-proxy',
       text: 'The component on each node that sets up the rules that forward Service traffic to pods.',
     },
     containerd: {
-      word: 'containerd',
       text: 'A container runtime. It pulls images and runs containers. Docker uses it too.',
     },
     kubectl: {
-      word: 'kubectl',
       text: 'The Kubernetes command-line tool. It sends your requests to the API server.',
     },
     registry: {
-      word: 'registry',
       text: 'A server that stores container images. Nodes pull images from it.',
     },
     namespace: {
-      word: 'namespace',
       text: 'A group of objects in a cluster. Objects in different namespaces can have the same name.',
     },
     zone: {
-      word: 'zone',
       text: 'A group of nodes that can fail together, such as one data center. Spread replicas across zones.',
     },
     heartbeat: {
-      word: 'heartbeat',
       text: 'A regular update that a kubelet sends to show that its node is available. By default, a node is marked NotReady after 50 seconds without one.',
     },
     Lease: {
-      word: 'Lease',
       text: "An object that records a node's latest heartbeat, or which replica of a component is the leader.",
     },
     watch: {
-      word: 'watch',
       text: 'A request that stays open so that the API server can notify the client whenever the requested objects change.',
     },
     declarative: {
-      word: 'declarative',
       text: 'Describing the result that you want instead of the steps to get there. Applying it twice changes nothing.',
     },
     'desired state': {
-      word: 'desired state',
       text: "The state that you declare in an object's spec. Controllers work to make the actual state match it.",
     },
     quorum: {
-      word: 'quorum',
       text: "A majority of the etcd members. Without a quorum, etcd can't accept writes.",
     },
     object: {
-      word: 'object',
       text: 'A record in the Kubernetes API, such as a pod, a Service or a ConfigMap.',
     },
     manifest: {
-      word: 'manifest',
       text: 'A file, usually YAML, that describes objects. You submit it with "kubectl apply".',
     },
     event: {
-      word: 'event',
       text: 'A report of something that happened to an object. Events are kept for an hour.',
     },
     label: {
-      word: 'label',
       text: 'A key-value pair on an object, such as app=shop. Selectors find objects by their labels.',
     },
     selector: {
-      word: 'selector',
       text: 'A query that matches objects by label. A Service uses one to find its pods.',
     },
     cordon: {
-      word: 'cordon',
       text: 'To mark a node as unschedulable. Its existing pods keep running.',
     },
     drain: {
-      word: 'drain',
       text: 'To cordon a node and evict its pods, usually before maintenance.',
     },
     pod: {
-      word: 'pod',
       text: "One or more containers that run together on a node. It's the smallest unit that Kubernetes deploys.",
     },
     container: {
-      word: 'container',
       text: 'An isolated process that is packaged with its dependencies, the same as in Docker.',
     },
     'stand-in': {
-      word: 'stand-in',
       text: "A simulated program that runs instead of an image that Kubeglass can't run. It passes its probes and answers every request. Stand-ins exist only in Kubeglass, not in Kubernetes.",
     },
     image: {
-      word: 'image',
       text: 'The read-only package that a container starts from. Each version of an app is a separate image.',
     },
     Deployment: {
-      word: 'Deployment',
       text: 'An object that declares how many replicas of a pod should run, and replaces them gradually when you update it.',
     },
     ReplicaSet: {
-      word: 'ReplicaSet',
       text: 'An object that keeps a set number of identical pods running. A Deployment has one for each version.',
     },
     StatefulSet: {
-      word: 'StatefulSet',
       text: "Like a Deployment, but each pod keeps a stable name and its own storage. It's often used for databases.",
     },
     DaemonSet: {
-      word: 'DaemonSet',
       text: 'An object that runs one pod on each node, such as a log collector.',
     },
     Job: {
-      word: 'Job',
       text: 'An object that runs pods until a task is complete.',
     },
     CronJob: {
-      word: 'CronJob',
       text: 'An object that creates Jobs on a schedule.',
     },
     rollout: {
-      word: 'rollout',
       text: "The gradual replacement of a workload's pods with a new version. You can roll it back.",
     },
     autoscaler: {
-      word: 'autoscaler',
       text: 'A controller that adjusts capacity. A HorizontalPodAutoscaler (HPA) changes the number of pods, and the cluster autoscaler changes the number of nodes.',
     },
     Pending: {
-      word: 'Pending',
       text: 'The phase of a pod whose containers haven\'t started yet, often because it has no node. "kubectl describe" shows why.',
     },
     Ready: {
-      word: 'Ready',
       text: 'The condition of a pod that can serve requests, or of a node that can run pods. Services send traffic only to Ready pods.',
     },
-    NotReady: { word: 'NotReady', text: "The status of a node that doesn't respond, or reports that it's unhealthy." },
-    Terminating: { word: 'Terminating', text: "The status of a deleted pod until it's confirmed to have stopped." },
+    NotReady: { text: "The status of a node that doesn't respond, or reports that it's unhealthy." },
+    Terminating: { text: "The status of a deleted pod until it's confirmed to have stopped." },
     CrashLoopBackOff: {
-      word: 'CrashLoopBackOff',
       text: 'The status of a container that keeps exiting. The kubelet waits longer before each restart.',
     },
     probe: {
-      word: 'probe',
       text: 'A health check that the kubelet runs on a container. If a readiness probe fails, Services stop sending traffic to the pod. If a liveness probe fails, the kubelet restarts the container.',
     },
     'resource request': {
-      word: 'resource request',
       text: 'The CPU and memory that the scheduler reserves on a node for a container.',
     },
     'resource limit': {
-      word: 'resource limit',
       text: "The most CPU and memory that a container can use. It's throttled at its CPU limit and killed if it exceeds its memory limit.",
     },
     taint: {
-      word: 'taint',
       text: 'A setting on a node that keeps away pods without a matching toleration. A NoExecute taint also evicts them.',
     },
     toleration: {
-      word: 'toleration',
       text: "A setting that allows a pod to run on a node with a matching taint, for good or for a set time. It doesn't make the pod prefer that node.",
     },
     affinity: {
-      word: 'affinity',
       text: 'Scheduling rules that place a pod on certain nodes, or near or away from other pods.',
     },
-    ServiceAccount: { word: 'ServiceAccount', text: 'The identity that a pod uses when it calls the API server.' },
+    ServiceAccount: { text: 'The identity that a pod uses when it calls the API server.' },
     RBAC: {
-      word: 'RBAC',
       text: 'Role-based access control. A Role lists what is allowed, and a RoleBinding grants it to a user or a ServiceAccount.',
     },
     'custom resource': {
-      word: 'custom resource',
       text: 'An object of a kind that a CustomResourceDefinition (CRD) has added to the API.',
     },
     operator: {
-      word: 'operator',
       text: 'A controller that runs in a pod and manages an application, as its custom resources describe.',
     },
     eviction: {
-      word: 'eviction',
       text: 'Terminating a pod to remove it from its node. If the pod has a controller, that creates a replacement.',
     },
     Service: {
-      word: 'Service',
       text: 'An object that gives a changing set of pods one stable name and address.',
     },
     EndpointSlice: {
-      word: 'EndpointSlice',
       text: "An object that lists the addresses of a Service's pods and whether each is ready.",
     },
     DNS: {
-      word: 'DNS',
       text: 'The system that resolves names to addresses. In a cluster, each Service has a DNS name.',
     },
     Ingress: {
-      word: 'Ingress',
       text: 'An object that routes external HTTP requests to Services by host name and path.',
     },
     NetworkPolicy: {
-      word: 'NetworkPolicy',
       text: 'An object that limits the traffic to and from pods. Without one, all traffic is allowed.',
     },
     ConfigMap: {
-      word: 'ConfigMap',
       text: 'An object that stores configuration separately from the image.',
     },
     Secret: {
-      word: 'Secret',
       text: "Like a ConfigMap, but for passwords and keys. It isn't encrypted by default, so restrict who can read it.",
     },
     volume: {
-      word: 'volume',
       text: "A directory that is mounted into a pod's containers. Some types keep their data after the pod is deleted.",
     },
     PersistentVolume: {
-      word: 'PersistentVolume',
       text: 'A piece of storage in the cluster that exists independently of any pod.',
     },
     PersistentVolumeClaim: {
-      word: 'PersistentVolumeClaim',
       text: 'A request for storage of a certain size and class. Pods refer to the claim (PVC), not to the volume.',
     },
     StorageClass: {
-      word: 'StorageClass',
       text: 'A type of storage that a PVC can request. Its volumes are provisioned on demand.',
     },
   },

@@ -1,7 +1,9 @@
 import type { glossary as english } from '../en/glossary.ts';
 import type { Translation } from '../translation.ts';
 
-export const glossary: Translation<typeof english> = {
+type Words = Record<keyof typeof english.terms, { readonly word: string }>;
+
+export const glossary: Translation<typeof english> & { readonly terms: Words } = {
   title: '용어집',
   search: '용어 찾기',
   none: '검색 결과가 없습니다.',
