@@ -7,7 +7,7 @@ export const status: Translation<typeof english> = {
   skip: '대기 건너뛰기',
   opening: {
     title: '서버가 죽으면 어떻게 될까요?',
-    text: '이 쇼핑몰은 노드라고 부르는 서버 3대에서 실행되며, 색 상자 하나하나는 실행 중인 앱인 파드(pod)입니다.',
+    text: '이 쇼핑몰은 노드라고 부르는 서버 3대에서 실행되며, 각 색 상자는 앱 컨테이너를 담은 파드(pod)입니다.',
     prompt: '사용자가 접속 중인 지금, **{{node}}을(를) 아래로 끌어 전원을 꺼 보세요.**',
   },
   otherProblems: '다른 문제',
@@ -126,10 +126,11 @@ export const status: Translation<typeof english> = {
   retry: {
     eyebrow: '장애 전으로 되감기',
     title: '요청 실패 없이 노드를 끌 수 있을까요?',
-    text_one: '지난번에는 요청 {{count}}건이 실패했습니다. 클러스터를 준비한 다음 다시 시도하세요.',
-    text_other: '지난번에는 요청 {{count}}건이 실패했습니다. 클러스터를 준비한 다음 다시 시도하세요.',
-    first_one: '첫 시도에서는 요청 {{count}}건이 실패했습니다. 클러스터를 준비한 다음 다시 시도하세요.',
-    first_other: '첫 시도에서는 요청 {{count}}건이 실패했습니다. 클러스터를 준비한 다음 다시 시도하세요.',
+    text_one: '지난번에는 요청 {{count}}건이 실패했습니다.',
+    text_other: '지난번에는 요청 {{count}}건이 실패했습니다.',
+    first_one: '첫 시도에서는 요청 {{count}}건이 실패했습니다.',
+    first_other: '첫 시도에서는 요청 {{count}}건이 실패했습니다.',
+    prepare: '앱 스케일링, 노드 추가, 노드 메뉴 등으로 클러스터를 준비한 다음 다시 시도하세요.',
     reminder: '준비가 되면 요청 실패 없이 노드의 전원을 꺼 보세요.',
     showHint: '힌트',
     hideHint: '힌트 숨기기',
@@ -139,7 +140,8 @@ export const status: Translation<typeof english> = {
     name: '실패 0건에 도전',
     toBeat_one: '깨야 할 기록은 요청 실패 {{count}}건이고, 목표는 0건입니다.',
     toBeat_other: '깨야 할 기록은 요청 실패 {{count}}건이고, 목표는 0건입니다.',
-    invitation: '이 모의 클러스터를 준비한 다음 **노드(서버)를 아래로 끌어 전원을 끄세요.**',
+    invitation:
+      '앱 스케일링, 노드 추가, 노드 메뉴 등으로 이 모의 클러스터를 준비한 다음 **노드(서버)를 아래로 끌어 전원을 끄세요.**',
     won: '실패한 요청이 없습니다.',
     drained_one: '{{node}} 노드를 먼저 드레인해서, 전원이 꺼지기 전에 파드가 다른 노드에서 교체되었습니다.',
     drained_other:

@@ -49,7 +49,7 @@ export function challengeWords({ failed: count, first }: Attempt, language: Lang
   const t = translate('status', language);
   if (first) {
     const text = t(count === undefined ? 'retry.first' : 'retry.text', { count: count ?? first.failed });
-    return { eyebrow: t('retry.eyebrow'), title: t('retry.title'), text };
+    return { eyebrow: t('retry.eyebrow'), title: t('retry.title'), text: `${text} ${t('retry.prepare')}` };
   }
   const text = compact(count !== undefined && t('zero.toBeat', { count }), t('zero.invitation')).join(' ');
   return { eyebrow: t('zero.name'), title: t('retry.title'), text };
