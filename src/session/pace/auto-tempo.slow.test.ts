@@ -98,6 +98,11 @@ describe('the opening', () => {
     expect(first['nodelifecycle.unknown']).toBeLessThan(15.5);
   });
 
+  it.each([0, 6])('leaves time to read why the eviction waits, %i s into a visit', (seconds) => {
+    const { first } = new Viewer().prepare(traffic(12), seconds).watch(30, powerOff);
+    expect(first['tainteviction.evicted']! - first['nodelifecycle.unknown']!).toBeGreaterThan(7);
+  });
+
   it("doesn't repeat that for a drained node", () => {
     const { first } = new Viewer().prepare(typed('kubectl drain node-2 --ignore-daemonsets')).watch(5, powerOff);
     expect(first['nodelifecycle.unknown']).toBeLessThan(5);
@@ -288,6 +293,7 @@ describe('with travelers', () => {
       (reason) => first[reason]!,
     );
     expect(times.at(-1)).toBeLessThan(30);
+    expect(times[1]! - times[0]!).toBeGreaterThan(9);
     for (const [index, at] of times.entries()) expect(at - (times[index - 1] ?? 0)).toBeGreaterThanOrEqual(1);
   });
 

@@ -14,13 +14,18 @@ const isOpening = ({ log, cluster: { topology } }: RunningSession): boolean =>
 
 /** A node is marked NotReady within this time, unless the control plane is down too. */
 const UNNOTICED_US = 60_000_000;
+/** The start of the wait for the eviction, in which its reason is read. Without trips, its decisions take longer. */
+const READING_US = { withTrips: 16_000_000, without: 6_000_000 };
 
-/** Whether Kubernetes has yet to notice the opening's power failure. Someone who drained a node first knows that wait. */
-export function isOpeningUnnoticed(run: RunningSession): boolean {
+/** Whether the guide explains a wait of the opening's power failure. Someone who drained a node first knows them. */
+export function isOpeningExplained(run: RunningSession, drawsTrips: boolean): boolean {
   const { log, cluster, observer } = run;
-  if (cluster.topology.storm || observer.highlights.latest?.kind === 'why' || !isOpening(run)) return false;
-  const { atUs, command } = log.at(-1)!;
-  if (cluster.nowUs - atUs > UNNOTICED_US || command.type !== 'fault') return false;
+  if (cluster.topology.storm || !isOpening(run)) return false;
+  const [{ atUs, command }, { latest }] = [log.at(-1)!, observer.highlights];
+  const noticedUs = latest?.kind === 'why' ? latest.atUs : Infinity;
+  const readingUs = drawsTrips ? READING_US.withTrips : READING_US.without;
+  const untilUs = noticedUs < atUs + UNNOTICED_US ? noticedUs + readingUs : atUs + UNNOTICED_US;
+  if (cluster.nowUs > untilUs || command.type !== 'fault') return false;
   // An etcd member's machine is no node, so there is nothing to notice.
   const node = cluster.object(`nodes/${[command.target].flat()[0]}`);
   return !!node && !node.spec?.unschedulable;

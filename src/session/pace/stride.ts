@@ -4,7 +4,7 @@ import type { Pace, Traffic } from './pace.ts';
 import { loadPhase } from './load.ts';
 import { nodeScaling } from './node-scaling.ts';
 import { hasSettled } from './settled.ts';
-import { isOpeningUnnoticed } from './slow-motion.ts';
+import { isOpeningExplained } from './slow-motion.ts';
 
 /** `next` stops after an hour of only background traffic. */
 const NEXT_LIMIT_US = 3_600_000_000;
@@ -34,7 +34,7 @@ const isPending = (run: RunningSession): boolean =>
   run.observer.pendingWork.exists(run.cluster.nowUs) || run.cluster.hasBusyTerminal || nodeScaling(run) !== undefined;
 
 const hasNoWait = ({ observer, cluster }: RunningSession): boolean =>
-  observer.waits.upcoming(cluster.nowUs).length === 0;
+  observer.waits.upcoming(cluster.nowUs).length === 0 && !observer.waits.hasSilentNode(cluster.nowUs);
 
 /** Whether no command has run yet, or all effects have finished and nothing is pending. */
 function isCalm(run: RunningSession): boolean {
@@ -90,7 +90,7 @@ export function play(run: RunningSession, pace: Pace, elapsedMs: number, timeIsU
     pace.trips.hurry();
   }
   pace.isCruising = !pace.isDirected && cluster.nowUs - (log.at(-1)?.atUs ?? 0) > CRUISE_AFTER_US;
-  pace.isReading = !pace.isDirected && isOpeningUnnoticed(run);
+  pace.isReading = !pace.isDirected && isOpeningExplained(run, pace.trips.drawn.trips);
   const playFor = pace.isDirected ? playDirected : playFreely;
   playFor(run, pace, elapsedMs, timeIsUp);
   for (let left = MAX_STRETCHES; left > 0 && pace.mode === 'auto' && pace.trips.hasTimeLeft && !timeIsUp(); left--)

@@ -85,8 +85,8 @@ function explanationOf(action: ActionRecord, wait: ActionWait, facts: StatusFact
     const seconds = stepOf(action, 'tainted')?.params['seconds'];
     const time = seconds === undefined ? {} : { time: duration(Number(seconds) * SECOND_US), context: 'time' };
     const isUrgent = emptied !== undefined || /^(failing|down)$/.test(facts.users);
-    const first = isUrgent ? traffic : !restarted && say(voice, 'wait.taint');
-    return compact(first, restarted, say(voice, 'wait.toleration', time)).join(' ');
+    const next = isUrgent ? traffic : !restarted && say(voice, 'wait.taint');
+    return compact(say(voice, 'wait.toleration', time), next, restarted).join(' ');
   }
   const notice = wait.kind === 'notice' && noticeOf(action, facts);
   if (!notice) return wait.kind === 'notice' ? '' : traffic;
