@@ -27,6 +27,16 @@ test('a link starts the challenge, which survives a reload and belongs to its se
   await captionShows('What happens when a server dies?');
 });
 
+test("a challenge's link never shows the ordinary opening", async () => {
+  const titles = new Set<string | undefined>();
+  const observer = new MutationObserver(() => titles.add(document.querySelector('.guide__title')?.textContent));
+  observer.observe(document.body, { childList: true, subtree: true });
+  await openApp({ first: true, hash: `${link}&challenge=zero` });
+  await captionShows('Can you power off a node');
+  observer.disconnect();
+  expect([...titles]).not.toContain('What happens when a server dies?');
+});
+
 test('the challenge can be left, and an unknown one is named', async () => {
   const app = await openApp({ hash: `${link}&challenge=zero` });
   await captionShows('Can you power off a node');

@@ -17,6 +17,7 @@ import { actionsOf, isJustImported } from '../../state/queries/actions.ts';
 import { currentNamespace, isPast, isWorthSkipping, viewUs, type Store, type World } from '../../state/index.ts';
 import { controllerTiming } from '../../../read-cluster/timings.ts';
 import { mayBeChallenge } from './challenge.ts';
+import { latestLink } from './retry.ts';
 import { forClass } from './class-facts.ts';
 import { isDecision, isStepOf } from './news.ts';
 import { canAddShop } from './next/shop.ts';
@@ -116,7 +117,8 @@ export function readFacts(store: Store, given: Pick<StatusFacts, 'exploring' | '
   const isRunning = !state.ready || isPast(state) || (pods.ready === pods.total && users !== 'none');
   const isDemo = actions.length === 0 && isRunning && isUntouched(store);
   // A first visit reads the opening while the shop starts.
-  const isLoading = state.ready ? state.loading !== null : !isDemo || (state.loading ?? 'starting') !== 'starting';
+  const isFirstVisit = isDemo && !latestLink.isChallenge && (state.loading ?? 'starting') === 'starting';
+  const isLoading = state.ready ? state.loading !== null : !isFirstVisit;
   const { failedUs } = transcript.getState();
   const silentNodes = silentNodesOf(store, actions, nowUs);
   const facts: StatusFacts = {

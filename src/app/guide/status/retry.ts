@@ -33,6 +33,9 @@ function storedRetry(): Retry | null {
 
 export const lastRetry = createStore<Retry | null>()(() => null);
 
+/** Whether the latest link names a challenge. Its cluster's opening isn't shown while it starts. */
+export const latestLink = { isChallenge: false };
+
 /** Call this when the page loads. */
 export const restoreRetry = (): void => lastRetry.setState(storedRetry(), true);
 

@@ -1,5 +1,5 @@
 // Decides what the page opens: what its URL names, or else what was open last.
-import { restoreRetry } from '../../guide/status/retry.ts';
+import { latestLink, restoreRetry } from '../../guide/status/retry.ts';
 import { contributions } from '../../feature-api/index.ts';
 import { store } from '../../state/index.ts';
 import { askedBy } from '../../state/session/link-request.ts';
@@ -29,7 +29,10 @@ export async function openAddress(cause: 'load' | 'hashchange', hash = location.
   const isResuming = lastOpen.some((last) => last.usesSavedCluster?.());
   // Learn, Build or Break would cover what the link opens.
   if (namesTarget && store().settings.getState().railTab !== 'slides') closePane('rail');
-  if (isLink) void arrive(asked, playback.getState().topology);
+  latestLink.isChallenge = asked.challenge !== undefined;
+  // A challenge has to be ready to start in the cluster's first frame.
+  if (asked.challenge) await arrive(asked, playback.getState().topology);
+  else if (isLink) void arrive(asked, playback.getState().topology);
   if (cause === 'load' || namesTarget) await store().open(asked.opens, isResuming);
   // An embedded stage isn't saved, so it needs its link again after a reload.
   const stays = options.embedded || contributions('links').some((route) => route.stays?.(asked));
