@@ -41,6 +41,25 @@ test('a kind in lowercase is reported at its own line', async () => {
   expect(await screen.findByRole('alert')).toHaveTextContent(/no kind "pod" is registered.*line 2/);
 });
 
+test('a near miss gets its correction before and after it is applied', async () => {
+  const { editor } = await openManifest();
+  const pod = 'apiVersion: v1\nkind: Pod\nmetadata:\n  name: a\nspec:\n  containers:\n  - name: a\n    image: nginx\n';
+  for (const [right, wrong, suggestion] of [
+    ['kind: Pod', 'kind: pod', 'Line 2: did you mean "kind: Pod"?'],
+    ['apiVersion: v1', 'apiVersion: V1', 'Line 1: did you mean "apiVersion: v1"?'],
+    ['kind: Pod', 'kind: Deploymnet', 'Line 2: did you mean "kind: Deployment"?'],
+    ['kind: Pod', 'kind: Deployment', 'Line 1: did you mean "apiVersion: apps/v1"?'],
+    ['apiVersion', 'apiversion', 'Line 1: did you mean "apiVersion"?'],
+    ['name: a', 'name:a', 'Line 4: did you mean "name: a"?'],
+    ['image', 'imgae', 'Line 8: did you mean "image"?'],
+  ] as const) {
+    write(editor, pod.replace(right, wrong));
+    await shows(suggestion);
+  }
+  await press('Apply');
+  await shows('did you mean "image"?', await screen.findByRole('alert'));
+});
+
 test('problems are listed before anything is applied, and a valid manifest passes a dry run', async () => {
   await openManifest();
   await pick('Broken: a field that does not exist');

@@ -4,7 +4,7 @@ import { useTexts } from '../../i18n/index.ts';
 import { store, wordsOf } from '../../state/index.ts';
 import { Interrupted } from '../../state/session/index.ts';
 import { locate, type PlacedProblem } from './locate.ts';
-import { slipBehind, type Slip } from './slips.ts';
+import { slipAt, type Slip } from './slips.ts';
 
 const NOTHING: readonly PlacedProblem[] = [];
 const CHECK_AFTER_MS = 350;
@@ -16,7 +16,6 @@ const LONGEST_CHECKED = 1_000_000;
 /** kubectl's output and the command that produced it. */
 export type Shown = Pick<CommandResult, 'exitCode' | 'stdout' | 'stderr'> & {
   readonly line?: string;
-  readonly slip?: Slip | undefined;
   /** Applies the same manifest again. Absent for other commands, and once the text has changed. */
   readonly retry?: () => void;
 };
@@ -24,10 +23,11 @@ export type Shown = Pick<CommandResult, 'exitCode' | 'stdout' | 'stderr'> & {
 interface Told {
   readonly text: string;
   readonly problems: readonly PlacedProblem[];
+  readonly slip?: Slip | undefined;
 }
 
 /** Validates the text shortly after the last keystroke, without applying it. */
-function useCheck(text: string): readonly PlacedProblem[] {
+function useCheck(text: string): Told {
   const [told, setTold] = useState<Told>({ text: '', problems: NOTHING });
   useEffect(() => {
     if (text.length > LONGEST_CHECKED) return undefined;
@@ -35,10 +35,11 @@ function useCheck(text: string): readonly PlacedProblem[] {
     const timer = setTimeout(() => {
       store()
         .session.ask({ about: 'problems', manifest: text })
-        .then(
-          ({ problems }) =>
-            here && setTold({ text, problems: problems.length === 0 ? NOTHING : locate(text, problems) }),
-        )
+        .then(async (answer) => {
+          const problems = answer.problems.length === 0 ? NOTHING : locate(text, answer.problems);
+          const slip = problems[0] && (await slipAt(problems[0], text));
+          if (here) setTold({ text, problems, slip });
+        })
         .catch(() => undefined);
     }, CHECK_AFTER_MS);
     return () => {
@@ -46,14 +47,14 @@ function useCheck(text: string): readonly PlacedProblem[] {
       clearTimeout(timer);
     };
   }, [text]);
-  return told.text === text ? told.problems : NOTHING;
+  return told.text === text ? told : { text, problems: NOTHING };
 }
 
 /** Runs kubectl commands and keeps the output until the text changes. */
 export function useManifest(text: string) {
   const { t } = useTexts('panels');
   const { t: tNotices } = useTexts('notices');
-  const checked = useCheck(text);
+  const { problems: checked, slip } = useCheck(text);
   const [outcome, setOutcome] = useState<Shown>();
   const [answered, setAnswered] = useState<Told>({ text: '', problems: NOTHING });
   const [busy, setBusy] = useState(false);
@@ -76,7 +77,7 @@ export function useManifest(text: string) {
       .act(command)
       .then((result) => {
         const retry = command.type === 'apply' && !command.dryRun ? () => void run(command) : undefined;
-        setOutcome({ ...result, line: wordsOf(command), retry, slip: slipBehind(result.stderr, text) });
+        setOutcome({ ...result, line: wordsOf(command), retry });
         setAnswered({ text, problems: locate(text, result.problems) });
         return result;
       })
@@ -93,6 +94,7 @@ export function useManifest(text: string) {
     outcome: outcome && !isAnswered ? { ...outcome, retry: undefined } : outcome,
     busy,
     isAnswered,
+    slip,
     run,
     refuse,
     forget: (): void => (setOutcome(undefined), setAnswered({ text: '', problems: NOTHING })),

@@ -47,7 +47,7 @@ export function ManifestPanel() {
   const text = useStore(draft.state, (state) => state.text);
   const manifests = useDeferredValue(useMemo(() => [text], [text]));
   const [comparing, setComparing] = useState(false);
-  const { outcome, problems, answeredProblems, warnings, busy, run, refuse } = useManifest(text);
+  const { outcome, problems, answeredProblems, warnings, slip, busy, run, refuse } = useManifest(text);
   const editor = useRequestedFocus();
   const apply = (): void => void run({ type: 'apply', manifest: draft.text });
   const endComparing = useCallback(() => setComparing(false), []);
@@ -101,7 +101,7 @@ export function ManifestPanel() {
           <EarlierDrafts draft={draft} />
         </div>
         <VersionNotes manifests={manifests} />
-        <Outcome busy={busy} outcome={outcome} problems={answeredProblems} warnings={warnings} />
+        <Outcome busy={busy} outcome={outcome} problems={answeredProblems} warnings={warnings} slip={slip} />
       </div>
       {comparing && <Compare manifest={text} onClose={endComparing} />}
     </div>

@@ -1,3 +1,4 @@
+import type { PropsWithChildren } from 'react';
 import { useStore } from 'zustand';
 import { useTexts } from '../../i18n/index.ts';
 import { store } from '../../state/index.ts';
@@ -5,6 +6,7 @@ import { copyText, Icon, IconButton } from '../../ui/index.ts';
 import { PlayButton } from '../PlayButton.tsx';
 import { ErrorDetails, NamespaceOffer, useErrorSummary } from '../ErrorSummary.tsx';
 import type { PlacedProblem } from '../editor/locate.ts';
+import type { Slip } from '../editor/slips.ts';
 import type { Shown } from '../editor/useManifest.ts';
 
 export interface OutcomeProps {
@@ -13,19 +15,21 @@ export interface OutcomeProps {
   readonly problems: readonly PlacedProblem[];
   /** Problems found in the current text before it's applied. */
   readonly warnings: readonly PlacedProblem[];
+  readonly slip?: Slip | undefined;
 }
 
 /** Shows kubectl's exact output for each object, and the location of each error in the text. */
-export function Outcome({ busy, outcome, problems, warnings }: OutcomeProps) {
+export function Outcome({ busy, outcome, problems, warnings, slip }: OutcomeProps) {
   const { t } = useTexts('panels');
   if (busy) return <Waiting />;
-  if (warnings.length > 0) return <Warnings warnings={warnings} />;
+  const suggestion = slip && <p className="outcome__place">{t('manifest.slip', { ...slip })}</p>;
+  if (warnings.length > 0) return <Warnings warnings={warnings}>{suggestion}</Warnings>;
   if (!outcome) return <p className="manifest__hint manifest__hint--keys">{t('manifest.hint')}</p>;
   const failed = outcome.exitCode !== 0;
   return (
     <div className="outcome" role={failed ? 'alert' : 'status'}>
       {outcome.line !== undefined && <Line line={outcome.line} />}
-      {outcome.slip && <p className="outcome__place">{t('manifest.slip', { ...outcome.slip })}</p>}
+      {suggestion}
       {failed && <Errors outcome={outcome} problems={problems} />}
       {linesOf(outcome.stdout).map((line, i) => (
         <pre key={i} className="card--well outcome__text">
@@ -71,11 +75,12 @@ function Line({ line }: { readonly line: string }) {
 const linesOf = (text: string): string[] => text.split('\n').filter((line) => line.trim() !== '');
 
 /** Lists the problems found before the text is applied. */
-function Warnings({ warnings }: { readonly warnings: readonly PlacedProblem[] }) {
+function Warnings({ warnings, children }: PropsWithChildren<Pick<OutcomeProps, 'warnings'>>) {
   const { t } = useTexts('panels');
   return (
     <div className="outcome" role="status">
       <p className="manifest__hint">{t('manifest.before')}</p>
+      {children}
       {warnings.map((problem, i) => (
         <div key={i}>
           <pre className="card--well tone--bad outcome__text">{problem.message}</pre>

@@ -1,6 +1,6 @@
 import { EditorView } from '@codemirror/view';
 import { useEffect, useMemo, useState, type RefObject } from 'react';
-import { useTexts } from '../../../../app/i18n/index.ts';
+import { translate, useTexts } from '../../../../app/i18n/index.ts';
 import type { useManifest } from '../../../../app/panels/editor/useManifest.ts';
 import type { EditorProblem } from '../../../../app/panels/editor/YamlEditor.tsx';
 import type { Draft } from '../../logic/manifest/draft.ts';
@@ -21,7 +21,7 @@ interface Feedback {
 export function useFeedback(
   box: RefObject<HTMLElement | null>,
   { text, base }: Pick<Draft, 'text' | 'base'>,
-  { outcome, problems, isAnswered, busy }: ReturnType<typeof useManifest>,
+  { outcome, problems, isAnswered, busy, slip }: ReturnType<typeof useManifest>,
 ): Feedback {
   const { t } = useTexts('goal');
   const found = useMistake(text, base);
@@ -36,9 +36,11 @@ export function useFeedback(
   const explains = stderr !== undefined || isAccepted || (isExplaining && found !== null);
   if (explains !== isExplaining) setExplaining(explains);
   const { from = 0, to = 0, fix } = mistake ?? {};
-  const sentence = mistake
+  const suggestion = refused && slip && translate('panels')('manifest.slip', { ...slip });
+  const explanation = mistake
     ? t(`mistakes.${mistake.reason}`, { name: '', parent: '', detail: '', count: 0, ...mistake.params })
     : '';
+  const sentence = suggestion ?? explanation;
   const isChecked = found !== undefined;
   useEffect(() => {
     const view = EditorView.findFromDOM(box.current!);
