@@ -138,7 +138,7 @@ test('at 1280×720, seven steps fit in both languages, and the first result has 
   await status.getByRole('heading').hover();
   await expect
     .poll(() => status.locator('button:not(li *)').allTextContents())
-    .toEqual(['Rewind and get it to zero', 'Power on node-2', '']);
+    .toEqual(['Rewind and get it to zero', 'Start the course', '']);
   for (const [index, line] of [
     'set image deployment/shop shop=nginx:1.28',
     'scale deployment shop --replicas=16',

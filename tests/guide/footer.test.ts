@@ -30,7 +30,7 @@ test('the opening has one action and two links, and its result is short', async 
   expect(waiting.footer.primary).toMatchObject({ label: 'Skip the wait', description: undefined });
   const { document, footer, steps, times } = await after(350);
   const labels = [footer.primary!.label, footer.quiet!.label];
-  expect([...labels, footer.sign]).toEqual(['Rewind and get it to zero', 'Power on node-2', undefined]);
+  expect([...labels, footer.sign]).toEqual(['Rewind and get it to zero', 'Start the course', undefined]);
   const rows = steps.map((step, index) => `${index + 1} ${step} ${times[index] ?? ''}`);
   const text = [document.cause.text, document.headline, ...document.sentences, ...rows, ...labels].join(' ');
   expect(text.split(/\s+/).length).toBeLessThanOrEqual(90);

@@ -20,15 +20,16 @@ test('controls appear when they are useful, and the opening ends with two offers
   ]);
   await press('Power off node-2');
   await find('button', 'Undo');
-  await find('button', 'Power on node-2', guide());
+  await find('button', 'Start the course', guide());
   expect([markers(), store().notices.getState().notices]).toEqual([1, []]);
   await app.advanceBy(400_000);
   await find('button', 'Step');
   await captionShows('its pod was replaced');
   const labels = [...guide().querySelectorAll('.button:not(.button--icon)')].map(({ textContent }) => textContent);
-  expect(labels).toEqual(['Rewind and get it to zero', 'Power on node-2', '']);
+  expect(labels).toEqual(['Rewind and get it to zero', 'Start the course', '']);
   expect((await offers()).slice(2)).toEqual([
     'Try next: Delete a pod',
+    'Power on node-2',
     'Watch again',
     'Rewind and stop something else',
     'Undo this',
@@ -36,7 +37,6 @@ test('controls appear when they are useful, and the opening ends with two offers
     'Be the control plane',
     'Compare without Kubernetes',
     'Share this run',
-    'Start the course',
     'Try your own YAML',
   ]);
   await click('tab', 'Events');

@@ -141,7 +141,7 @@ test('after a recovery the user can try again, and the ending compares the two r
 test('after a recovery the user can stop a component of the healthy cluster', async () => {
   const app = await openApp({ first: true, hash: '' });
   await press('Power off node-2');
-  await find('button', 'Power on node-2', await region('Cluster status'));
+  await find('button', 'Start the course', await region('Cluster status'));
   await app.advanceBy(420_000);
   await offer('Rewind and stop something else');
   await press('Stop etcd');

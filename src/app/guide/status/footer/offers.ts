@@ -1,4 +1,5 @@
 // Everything that the footer can offer, in one table.
+import { givenBefore } from '../../../../protocol/index.ts';
 import { hasPower } from '../../../../read-cluster/nodes.ts';
 import { translate } from '../../../i18n/index.ts';
 import { runFault } from '../../../kit/faults/index.ts';
@@ -122,6 +123,18 @@ const added =
   ({ hasPanels, action }) =>
     hasPanels && menuActions('status').filter((one) => (place ? one.place === place : !action || one.place === 'link'));
 
+/** The opening's first link, to the course, stays through its failure. The stage has the repair too. */
+const openingLink: Offer = ({ hasPanels, facts: { actions, preset, retry } }) => {
+  const isOfOneNode = actions[0]?.params['fault'] === 'power-off' && actions[0].subjects.length === 1;
+  const isFirst = isOfOneNode && actions.length === 1 && !preset && !retry;
+  return (
+    hasPanels &&
+    isFirst &&
+    givenBefore(store().session.file) > 0 &&
+    menuActions('status').find((one) => one.place === 'link')
+  );
+};
+
 const details: Offer = ({ hasDetails, picked, pick, language }) =>
   hasDetails && {
     label: translate('guide', language)(picked.showsDetails ? 'fold' : 'details'),
@@ -191,6 +204,7 @@ export const OFFERS: readonly (readonly [Place, Offer])[] = [
   ['primary', now(next)],
   ['quiet', now(({ load }) => compact(load?.alternative, load?.cure))],
   ['quiet', ({ picked, ...situation }) => !!picked.showsDetails && details({ picked, ...situation })],
+  ['quiet', now(openingLink)],
   ['quiet', now(({ action, language }) => action?.wait?.kind !== 'boot' && repairAction(language))],
   ['quiet', details],
   ['quiet', now(replay)],
