@@ -48,7 +48,9 @@ test('requests that fail without the control plane are blamed on the DNS server 
   const booting = await after('power-on', MACHINE, 3);
   expect([booting.headline.eyebrow, booting.button]).toEqual(['You powered on control-plane', undefined]);
   // The machine is on already, so this only waits.
-  const on = await after('power-on', MACHINE, 60);
+  for (let seconds = 0; seconds < 40; seconds += 2)
+    expect((await after('power-on', MACHINE, 2)).headline.eyebrow).toBe('You powered on control-plane');
+  const on = await after('power-on', MACHINE, 20);
   expect(on.headline.title).toMatch(/^control-plane was working again/);
   expect(on.steps).toContain('kubelet starts CoreDNS again');
   expect(on.sentences).not.toContain('registered');

@@ -115,7 +115,8 @@ test("a node's full disk isn't put down to a process that crashed there", async 
   await fault('fill-disk', 'node-1');
   await wait(1);
   await fault('crash', 'node-1/kube-proxy');
-  await wait(14);
+  // The restart takes ten seconds, and its result waits for the requests that time out.
+  await wait(22);
   const { title, otherProblems } = (await status()).status;
   expect(title).toBe('kube-proxy (node-1) was working again after 10 seconds.');
   expect(otherProblems.map(({ summary }) => summary)).toContain('node-1 is low on disk space.');

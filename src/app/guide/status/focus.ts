@@ -95,7 +95,7 @@ function isTold(problem: KnownProblem, action: ActionRecord | undefined, facts: 
     problem.isNodeFailure || (problem.cause === 'powerOff' && losses.some(({ wait }) => wait?.obstacle));
   const isAftermath = isOfNodes || (AFTERMATH.test(problem.cause) && !problem.mistake);
   if (!outage && isAftermath && losses.some((one) => affects(one, problem))) return true;
-  if (problem.cause === 'dnsDown' && action?.params['fault'] && !action.result && lostDns(facts)) return true;
+  if (problem.cause === 'dnsDown' && action?.wait && (action.kind === 'start' || lostDns(facts))) return true;
   if (!problem.isNodeFailure) return problem.isOutage;
   const isOwn = (one: ActionRecord): boolean => isAboutProcess(one) && one.subjects.includes(problem.keys[0]!);
   if (!problem.failsRequests && actions.some(isOwn)) return true;
