@@ -152,3 +152,11 @@ test.each([undefined, ''])(
     expect(screen.getByText('Step 1: Colors')).toBeVisible();
   },
 );
+
+test('a misspelled kind gets its correction', async () => {
+  await openGoal();
+  const from = editor().state.doc.toString().indexOf('ConfigMap');
+  act(() => editor().dispatch({ changes: { from, to: from + 'ConfigMap'.length, insert: 'configmap' } }));
+  await pressInLesson('Apply');
+  await lessonShows('did you mean "kind: ConfigMap"?');
+});
