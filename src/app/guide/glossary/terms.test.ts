@@ -42,7 +42,7 @@ test.each([
   ['DaemonSet controller', '데몬셋 컨트롤러'],
   ['Job controller', '잡 컨트롤러'],
   ['Pod garbage collector', '파드 가비지 컬렉터'],
-  ['Attach/detach controller', '어태치/디태치 컨트롤러'],
+  ['Attach/detach controller', '연결/분리 컨트롤러'],
   ['Scheduler', '스케줄러'],
   ['kubelets', 'kubelet'],
   ['API server', 'API 서버'],

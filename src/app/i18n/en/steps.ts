@@ -309,7 +309,8 @@ export const steps = {
     misrouted_one: 'Until then, the Service keeps sending users to the dead pod.',
     misrouted_other: 'Until then, requests keep going to the dead pods.',
     stopping: 'The kubelet terminates its pods before the power goes off.',
-    grace: 'A missed heartbeat could be a brief network problem, so it waits {{grace}} after the last one.',
+    grace:
+      'A missed heartbeat could be a network glitch, so it waits {{grace}} from the last one, sent before the failure.',
     countsAgain: 'The controller manager has a new leader, which started that wait again.',
     timerRestarted: 'The controller manager has a new leader, which started the eviction timer again.',
     taint: 'A failed node gets a taint, a mark that evicts (deletes) its pods.',
