@@ -24,7 +24,6 @@ export const actions: Translation<typeof english> = {
     restart: '파드를 새 파드로 교체합니다',
     rollBack: '이전 리비전으로 되돌립니다',
     onDelete: 'OnDelete 전략에서는 파드를 직접 삭제해야 반영됩니다',
-    rate_one: '초당 요청 {{rate}}건',
     rate_other: '초당 요청 {{rate}}건',
     removeNode: '드레인한 뒤 노드와 머신을 삭제합니다',
     removeDeadNode: '노드와 머신을 삭제합니다',

@@ -10,10 +10,8 @@ export const backup: Translation<typeof english> = {
   download: '전체 백업',
   restore: '백업 복원',
   reload: '새로 고침',
-  restored_one: '항목 1개를 이 브라우저의 작업에 추가했습니다. 모든 화면에 반영하려면 페이지를 새로 고치세요.',
   restored_other:
     '항목 {{count}}개를 이 브라우저의 작업에 추가했습니다. 모든 화면에 반영하려면 페이지를 새로 고치세요.',
-  differs_one: '항목 1개는 이 브라우저의 것과 달라 둘 다 보관했습니다. 세션의 “다른 버전”에서 확인하세요.',
   differs_other: '항목 {{count}}개는 이 브라우저의 것과 달라 둘 다 보관했습니다. 세션의 “다른 버전”에서 확인하세요.',
   versions: {
     title: '다른 버전',
@@ -24,10 +22,8 @@ export const backup: Translation<typeof english> = {
   },
   edits: {
     title: '편집기에서 저장하지 않은 내용',
-    details_one: '1개, {{length}}자',
     details_other: '{{count}}개, {{length}}자',
   },
-  failed_one: '항목 1개는 손상되었거나 저장하지 못했습니다. 파일을 보관하고, 저장 공간을 확보한 뒤 다시 시도하세요.',
   failed_other:
     '항목 {{count}}개는 손상되었거나 저장하지 못했습니다. 파일을 보관하고, 저장 공간을 확보한 뒤 다시 시도하세요.',
   nothingNew: '백업에 있는 항목이 모두 이 브라우저에 이미 있습니다.',

@@ -4,13 +4,11 @@ import type { Translation } from '../translation.ts';
 export const cloud: Translation<typeof english> = {
   provider: '클라우드 제공자',
   api: '클라우드 API',
-  creating_one: 'VM {{count}}대 생성 중',
   creating_other: 'VM {{count}}대 생성 중',
   refused: '새 VM 생성 거부',
   quota: '할당량',
   machines: {
     name: 'VM 할당량',
-    left_one: '남은 할당량: VM {{count}}대',
     left_other: '남은 할당량: VM {{count}}대',
     full: 'VM 할당량 도달',
     help: '컨트롤 플레인을 포함해 가상 머신(VM) {{limit}}대 중 {{used}}대를 사용 중입니다.',
@@ -24,7 +22,6 @@ export const cloud: Translation<typeof english> = {
   earlier: '이전 호출:',
   call: {
     findMachine: 'VM {{name}} 조회',
-    createMachines_one: 'VM {{count}}대 생성',
     createMachines_other: 'VM {{count}}대 생성',
     deleteMachine: 'VM {{name}} 삭제',
     createBalancer: '{{name}}의 로드 밸런서 생성',

@@ -23,6 +23,5 @@ export const explore: Translation<typeof english> = {
   many: '유사 항목 {{count}}개',
   empty: '아직 생성한 오브젝트가 없습니다. 매니페스트를 적용하면 오브젝트와 관계가 표시됩니다.',
   nothingFits: '필터와 일치하는 오브젝트가 없습니다.',
-  left_one: '항목 1개가 표시되지 않았습니다. 필터를 좁혀 보세요.',
   left_other: '항목 {{count}}개가 표시되지 않았습니다. 필터를 좁혀 보세요.',
 };

@@ -8,7 +8,6 @@ export const futures: Translation<typeof english> = {
   span: '{{time}}부터 {{span}} 동안 진행',
   named: '{{side}}: {{name}}',
   unchanged: '변경 없음',
-  long_one: '{{first}}, 그 밖의 변경 {{count}}개, {{last}}',
   long_other: '{{first}}, 그 밖의 변경 {{count}}개, {{last}}',
   faults: {
     'power-off': '{{name}} 전원 끄기',

@@ -6,7 +6,6 @@ export const guide: Translation<typeof english> = {
   back: '이전',
   next: '다음',
   moreActions: '다른 작업',
-  moreProblems_one: '다른 문제 {{count}}개',
   moreProblems_other: '다른 문제 {{count}}개',
   details: '자세히 보기',
   check: '확인',
@@ -21,6 +20,5 @@ export const guide: Translation<typeof english> = {
   showAnswer: '정답 보기',
   solution: '정답에 ✓ 표시를 했습니다.',
   retry: '정답이 아닙니다. 다른 답을 골라 보세요.',
-  votes_one: '응답 {{count}}건',
   votes_other: '응답 {{count}}건',
 };

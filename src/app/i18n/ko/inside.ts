@@ -8,7 +8,6 @@ export const inside: Translation<typeof english> = {
     backoff: '백오프',
     unschedulable: '스케줄 불가',
     emptyQueue: '기다리는 파드가 없습니다.',
-    attempts_one: '{{count}}번 시도',
     attempts_other: '{{count}}번 시도',
     backoffUntil: '{{time}}까지',
     gatedBy: '{{name}} 게이트로 보류됨',
@@ -36,7 +35,6 @@ export const inside: Translation<typeof english> = {
     idle: '유휴',
     queued: '{{count}}개 대기',
     delayed: '{{count}}개 지연',
-    syncs_one: '동기화 {{count}}번',
     syncs_other: '동기화 {{count}}번',
     working: '처리 중',
     last: '최근 동기화',
@@ -87,7 +85,6 @@ export const inside: Translation<typeof english> = {
     userspace:
       '초기의 userspace 모드에서는 모든 연결이 이 프로세스를 거칩니다. 프로세스가 멈추면 서비스 트래픽도 끊깁니다.',
     none: '아직 서비스가 없습니다.',
-    endpoints_one: '엔드포인트 {{count}}개',
     endpoints_other: '엔드포인트 {{count}}개',
     headless: '헤드리스: DNS가 파드 주소를 반환하므로 규칙이 없습니다',
     rules: '{{tool}}가 출력하는 {{service}}의 규칙',

@@ -3,13 +3,11 @@ import type { notices as english } from '../en/notices.ts';
 
 export const notices: Translation<typeof english> = {
   useLine: '터미널에 {{line}} 넣기',
-  users_one: '사용자가 {{name}}에 초당 1건의 요청을 보냅니다.',
   users_other: '사용자가 {{name}}에 초당 {{count}}건의 요청을 보냅니다.',
   done: '완료',
   refused: '{{message}}',
   errors: {
     summary: '오브젝트 {{total}}개가 거부되었습니다: {{reasons}}.',
-    applied_one: '나머지 1개는 적용되었습니다.',
     applied_other: '나머지 {{count}}개는 적용되었습니다.',
     reasons: {
       namespace: '네임스페이스 없음',

@@ -2,18 +2,15 @@ import type { objectLayers as english } from '../en/object-layers.ts';
 import type { Translation } from '../translation.ts';
 
 export const objectLayers: Translation<typeof english> = {
-  more_one: '외 {{count}}개',
   more_other: '외 {{count}}개',
   selectors: {
     selects: '셀렉터',
     found: '직전 {{found}}개',
     finds: '일치 {{found}}/{{desired}}',
-    findsPods_one: '일치 {{count}}',
     findsPods_other: '일치 {{count}}',
     empty: '아직 파드를 선택하는 오브젝트가 없습니다. 디플로이먼트나 서비스를 만드세요.',
   },
   budget: {
-    floor_one: 'Ready 파드가 {{count}}개는 있어야 합니다.',
     floor_other: 'Ready 파드가 {{count}}개는 있어야 합니다.',
     spare: '여유는 {{allowed}}개입니다.',
     none: '여유가 없습니다.',

@@ -20,9 +20,7 @@ export const panels: Translation<typeof english> = {
   repeatedKey: '"{{name}}" 키가 중복되었습니다. {{last}}번 줄의 값만 남고 {{first}}번 줄의 값은 버려집니다.',
   lineage: {
     title: '소유자와 종속 오브젝트',
-    pods_one: '파드 {{count}}개',
     pods_other: '파드 {{count}}개(스테이지에 표시)',
-    otherPods_one: '파드 {{count}}개',
     otherPods_other: '파드 {{count}}개',
   },
   inspector: {
@@ -71,15 +69,12 @@ export const panels: Translation<typeof english> = {
       busyPod: '{{node}}에서 실행 중이며 요청을 받을 준비가 되었습니다({{load}}).',
       overloadedPod: '{{node}}에서 실행 중이지만 과부하 상태입니다({{load}}).',
       overloadedUnreadyPod: '{{node}}에서 실행 중이지만 과부하 상태이며 Ready가 아닙니다({{load}}).',
-      timeouts_one: '최근 {{seconds}}초 동안 이 파드로 간 요청 {{number}}건이 시간 초과되었습니다.',
       timeouts_other: '최근 {{seconds}}초 동안 이 파드로 간 요청 {{number}}건이 시간 초과되었습니다.',
-      leastTimeouts_one: '최근 {{seconds}}초 동안 이 파드로 간 요청이 {{number}}건 이상 시간 초과되었습니다.',
       leastTimeouts_other: '최근 {{seconds}}초 동안 이 파드로 간 요청이 {{number}}건 이상 시간 초과되었습니다.',
       unreadyNodePod: '{{node}} 노드가 NotReady여서 이 파드도 Ready가 아닙니다.',
       podStatus: '{{node}}에 있으며 {{status}} 상태입니다.',
       startingPod: '{{node}}에서 시작하는 중이거나 아직 Ready가 아닙니다.',
       offNode: '전원이 꺼져 있습니다.',
-      node_one: '정상이며 파드 {{count}}개를 실행합니다.',
       node_other: '정상이며 파드 {{count}}개를 실행합니다.',
       pressed: '리소스가 부족합니다({{pressure}}). 새 파드를 거부하거나 실행 중인 파드를 축출할 수 있습니다.',
       unnoticedNode: '하트비트가 컨트롤 플레인에 도달하지 않지만, 쿠버네티스는 아직 Ready로 표시합니다.',
@@ -93,7 +88,6 @@ export const panels: Translation<typeof english> = {
       copies: '레플리카 {{wanted}}개 중 {{ready}}개가 준비되었습니다.',
       runs: '실행 중이며, 최근에 결정할 일이 없었습니다.',
       did: '실행 중입니다. 최근 결정: {{what}}',
-      answers_one: 'Ready 엔드포인트가 {{count}}개입니다.',
       answers_other: 'Ready 엔드포인트가 {{count}}개입니다.',
       noCloud:
         '로드 밸런서를 만들 클라우드 제공자가 없어 외부 IP가 계속 <pending>입니다. 아무 노드의 {{port}}번 포트로 접속하거나, 클라우드가 있는 클러스터를 만드세요.',
@@ -101,7 +95,6 @@ export const panels: Translation<typeof english> = {
         '클라우드가 로드 밸런서를 생성하고 있습니다(약 30초). 지금도 아무 노드의 {{port}}번 포트로 접속할 수 있습니다.',
       balancerFails:
         '클라우드가 로드 밸런서를 생성하지 못했습니다. 원인은 이벤트에서 확인하세요. 간격을 늘려 가며 다시 시도합니다.',
-      deadEndpoints_one: 'Ready 엔드포인트 {{count}}개 중 {{answer}}개가 응답할 수 있습니다.',
       deadEndpoints_other: 'Ready 엔드포인트 {{count}}개 중 {{answer}}개가 응답할 수 있습니다.',
       alias: '{{name}}의 DNS 별칭이며 엔드포인트가 없습니다.',
       noSelector: 'Ready 엔드포인트가 없고, 파드를 찾을 셀렉터도 없습니다.',
@@ -110,7 +103,6 @@ export const panels: Translation<typeof english> = {
       nobody: '셀렉터와 일치하는 Ready 파드가 없어 Ready 엔드포인트가 없습니다.',
       ignored:
         '적용되지 않습니다. 이 클러스터의 “bridge” 네트워크 플러그인은 flannel처럼 네트워크폴리시를 무시합니다. 적용하려면 Calico를 설치하거나 “클러스터 만들기”에서 “policy” 플러그인을 선택하세요.',
-      enforced_one: '파드 {{count}}개에 적용됩니다.',
       enforced_other: '파드 {{count}}개에 적용됩니다.',
       bound: '볼륨 {{volume}}에 바인딩되었습니다.',
       unbound: '볼륨에 바인딩되기를 기다리고 있습니다.',

@@ -12,7 +12,6 @@ export const requests: Translation<typeof en> = {
   anybody: '모든 클라이언트',
   nobody: '익명',
   heartbeats: '하트비트',
-  count_one: '요청 {{count}}건',
   count_other: '요청 {{count}}건',
   empty: 'kube-apiserver가 아직 처리한 요청이 없습니다.',
   nothingFound: '필터와 일치하는 요청이 없습니다.',

@@ -4,7 +4,6 @@ import type { shell as english } from '../en/shell.ts';
 export const shell: Translation<typeof english> = {
   clusterNames: {
     storm: '{{day}} 장애 미션',
-    unnamed_one: '워커 {{count}}개',
     unnamed_other: '워커 {{count}}개',
     presets: {
       shop: '작은 쇼핑몰',

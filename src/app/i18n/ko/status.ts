@@ -17,7 +17,6 @@ export const status: Translation<typeof english> = {
     text_shop: '작은 쇼핑몰과 사용자를 추가하거나, **매니페스트**를 열어 디플로이먼트를 직접 만드세요.',
   },
   filter: {
-    hides_one: '네임스페이스 필터가 내 파드 {{count}}개를 숨기고 있습니다.',
     hides_other: '네임스페이스 필터가 내 파드 {{count}}개를 숨기고 있습니다.',
     waiting: '이 작업은 네임스페이스 필터로 숨긴 파드를 기다리고 있습니다.',
     elsewhere: '이 작업의 대상은 필터로 숨긴 `{{namespace}}` 네임스페이스에 있습니다.',
@@ -34,12 +33,10 @@ export const status: Translation<typeof english> = {
     byTeacher: '강사가 클러스터를 변경했습니다',
   },
   allReady: {
-    title_one: '파드 {{count}}개가 모두 Ready 상태입니다.',
     title_other: '파드 {{count}}개가 모두 Ready 상태입니다.',
     text: '노드의 전원을 끄거나, 디플로이먼트를 스케일하거나, 원하는 항목을 더블 클릭해 내부를 살펴보세요.',
   },
   someReady: {
-    title_one: '파드 {{count}}개 중 {{ready}}개가 Ready 상태입니다.',
     title_other: '파드 {{count}}개 중 {{ready}}개가 Ready 상태입니다.',
     text: 'Ready가 아닌 파드를 선택하면 이유를 볼 수 있습니다.',
   },
@@ -50,7 +47,6 @@ export const status: Translation<typeof english> = {
   },
   imported: '앱을 가져왔습니다.',
   withController: '인그레스 또는 게이트웨이 컨트롤러를 포함한 수입니다.',
-  systemPods_one: '`kube-system`에 파드 {{count}}개가 더 있습니다.',
   systemPods_other: '`kube-system`에 파드 {{count}}개가 더 있습니다.',
   ran: '실행한 명령: `{{line}}`',
   standIn: {
@@ -126,9 +122,7 @@ export const status: Translation<typeof english> = {
   retry: {
     eyebrow: '장애 전으로 되감기',
     title: '요청 실패 없이 노드를 끌 수 있을까요?',
-    text_one: '지난번에는 요청 {{count}}건이 실패했습니다.',
     text_other: '지난번에는 요청 {{count}}건이 실패했습니다.',
-    first_one: '첫 시도에서는 요청 {{count}}건이 실패했습니다.',
     first_other: '첫 시도에서는 요청 {{count}}건이 실패했습니다.',
     prepare: '앱 스케일링, 노드 추가, 노드 메뉴 등으로 클러스터를 준비한 다음 다시 시도하세요.',
     reminder: '준비가 되면 요청 실패 없이 노드의 전원을 꺼 보세요.',
@@ -138,18 +132,15 @@ export const status: Translation<typeof english> = {
   },
   zero: {
     name: '실패 0건에 도전',
-    toBeat_one: '깨야 할 기록은 요청 실패 {{count}}건이고, 목표는 0건입니다.',
     toBeat_other: '깨야 할 기록은 요청 실패 {{count}}건이고, 목표는 0건입니다.',
     invitation:
       '앱 스케일링, 노드 추가, 노드 메뉴 등으로 이 모의 클러스터를 준비한 다음 **노드(서버)를 아래로 끌어 전원을 끄세요.**',
     won: '실패한 요청이 없습니다.',
-    drained_one: '{{node}} 노드를 먼저 드레인해서, 전원이 꺼지기 전에 파드가 다른 노드에서 교체되었습니다.',
     drained_other:
       '{{node}} 노드를 먼저 드레인해서, 전원이 꺼지기 전에 파드 {{count}}개가 다른 노드에서 교체되었습니다.',
     planned: '계획된 점검에는 통하지만, 갑작스러운 장애는 예고 없이 옵니다.',
     spared: '꺼질 때 {{node}} 노드가 필요한 요청은 없었지만, 갑작스러운 장애는 어느 노드에나 생길 수 있습니다.',
     fewer: '이번에는 통했지만 위험한 방법으로, 레플리카가 적으면 파드 하나를 잃을 때 더 많은 요청이 실패합니다.',
-    lost_one: '이번 도전에서는 요청 {{count}}건이 실패했습니다.',
     lost_other: '이번 도전에서는 요청 {{count}}건이 실패했습니다.',
     changed: '이번에는 이렇게 바꿨습니다.',
     void: '이번 시도는 인정되지 않습니다.',
@@ -160,7 +151,6 @@ export const status: Translation<typeof english> = {
       node: '처음에 파드를 실행하던 노드의 전원을 꺼야 하는데, {{node}} 노드는 그렇지 않았습니다.',
       repaired: '쿠버네티스가 대응을 마치기 전에 {{node}}의 전원이 다시 켜졌습니다. 결과가 나올 때까지 꺼 두세요.',
       unfinished: '쿠버네티스가 대응을 마치기 전에 {{node}}에 다른 변경이 있었습니다. 결과가 나올 때까지 기다리세요.',
-      preparing_one: '준비하는 동안 요청 {{count}}건이 실패해서 이번에는 0건을 만들 수 없습니다.',
       preparing_other: '준비하는 동안 요청 {{count}}건이 실패해서 이번에는 0건을 만들 수 없습니다.',
       noUsers: '요청을 보낸 사용자가 없어서 실패할 요청도 없었습니다.',
       unchanged: '아무것도 바꾸지 않았고, 마침 {{node}} 노드로 간 요청이 없었습니다.',

@@ -17,7 +17,6 @@ export const textEditor: Translation<typeof english.textEditor> = {
     visual: 'y는 복사, d는 삭제, Esc는 선택 해제입니다.',
     replace: '입력하면 기존 내용을 덮어씁니다. 끝내려면 Esc를 누르세요.',
   },
-  folded_one: '⋯ {{count}}줄',
   folded_other: '⋯ {{count}}줄',
   written: '{{file}} 파일을 저장했습니다.',
   restored: '저장하지 않은 변경 사항을 복원했습니다.',

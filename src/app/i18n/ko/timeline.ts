@@ -57,7 +57,6 @@ export const timeline: Translation<typeof english> = {
   preparing: '다른 분기를 재현하는 중',
   stopComparing: '비교 끝내기',
   differences: '차이점',
-  differenceCount_one: '차이점 {{count}}개',
   differenceCount_other: '차이점 {{count}}개',
   same: '이 시점에는 차이가 없습니다.',
   onlyHere: '현재 분기에만 있습니다',
@@ -86,7 +85,6 @@ export const timeline: Translation<typeof english> = {
     knows: '감지',
     acts: '대응',
     users: '사용자',
-    lost_one: '요청 {{number}}건 실패',
     lost_other: '요청 {{number}}건 실패',
     compose: {
       name: 'Docker Compose',

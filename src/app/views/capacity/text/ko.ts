@@ -29,7 +29,6 @@ export const capacity: Translation<typeof en> = {
   waiting: '노드를 기다리는 중',
   trying: '이 크기일 때의 결과',
   assigned: '{{node}}에 배치됨',
-  alsoWaiting_one: '그 외 {{count}}개 Pending',
   alsoWaiting_other: '그 외 {{count}}개 Pending',
   gated: '스케줄링 게이트가 막고 있습니다.',
   noScheduler: '이 이름의 스케줄러가 없습니다.',
@@ -44,9 +43,7 @@ export const capacity: Translation<typeof en> = {
   needed: '필요 {{used}}',
   using: '사용 {{used}}',
   free: '여유 {{free}}',
-  gpus_one: 'GPU {{count}}개',
   gpus_other: 'GPU {{count}}개',
-  siblings_one: '레플리카 {{count}}개',
   siblings_other: '레플리카 {{count}}개',
   taint: '테인트 {{taint}}',
   taintHelp: '톨러레이션이 없는 파드를 막습니다.',
@@ -107,7 +104,6 @@ export const capacity: Translation<typeof en> = {
   },
   large: {
     about: '영역마다 노드를 많이 찬 순서로 나란히 그렸습니다. 높이는 노드에서 파드가 요청한 비율입니다.',
-    zone_one: '{{zone}}: 노드 {{count}}개, {{percent}}% 요청됨',
     zone_other: '{{zone}}: 노드 {{count}}개, {{percent}}% 요청됨',
   },
   say: {

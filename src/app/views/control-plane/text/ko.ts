@@ -35,7 +35,6 @@ export const controlPlaneView = {
   },
   result: {
     unchanged: '변경 없음',
-    changed_one: '변경 {{count}}건',
     changed_other: '변경 {{count}}건',
     changedBy: '변경한 플러그인: {{plugins}}.',
     valid: '유효함',
@@ -122,9 +121,7 @@ export const controlPlaneView = {
     notNotified: '알림 없음',
     recent: '최근 {{seconds}}초',
     now: '현재',
-    polls_one: '요청 {{count}}번',
     polls_other: '요청 {{count}}번',
-    events_one: '이벤트 {{count}}건',
     events_other: '이벤트 {{count}}건',
     closed: '열린 워치 없음',
     asks: '매번 다시 요청',

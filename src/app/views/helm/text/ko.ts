@@ -16,7 +16,6 @@ export const helmView = {
   revision: '리비전 {{number}}',
   short: '#{{number}}',
   rollback: '{{number}}번으로 롤백',
-  pods_one: '파드 {{count}}개',
   pods_other: '파드 {{count}}개',
   removed: '삭제됨',
   drift: '{{workload}}의 {{field}}: 현재 {{live}}, 매니페스트는 {{wanted}}',

@@ -15,7 +15,6 @@ export const history: Translation<typeof en> = {
   life: '{{name}}의 이력',
   ready: '{{total}}개 중 {{ready}}개 Ready',
   updating: '롤아웃 중: 새 파드 {{total}}개 중 {{updated}}개 생성',
-  active_one: '실행 중인 잡 {{count}}개',
   active_other: '실행 중인 잡 {{count}}개',
   revision: '리비전 {{number}}',
   renumbered: '리비전 {{number}} (이전 {{earlier}})',
@@ -41,7 +40,6 @@ export const history: Translation<typeof en> = {
     name: '{{number}}개 삭제됨',
     show: '삭제된 파드 펼치기',
     hide: '삭제된 파드 접기',
-    pods_one: '파드 {{count}}개',
     pods_other: '파드 {{count}}개',
   },
   load: {
@@ -55,7 +53,6 @@ export const history: Translation<typeof en> = {
   counts: {
     title: 'Ready 파드 수',
     desired: '목표: {{count}}',
-    most_one: '파드 최대 {{count}}개',
     most_other: '파드 최대 {{count}}개',
     least: 'Ready 최소 {{count}}개',
   },
@@ -63,7 +60,6 @@ export const history: Translation<typeof en> = {
     percent: '파드당 {{resource}} 사용률 (요청 대비)',
     amount: '파드당 {{resource}} 사용량',
     target: '목표 {{target}}',
-    formula_one: '파드 {{count}}개 × {{value}} ÷ {{target}} = {{result}}',
     formula_other: '파드 {{count}}개 × {{value}} ÷ {{target}} = {{result}}',
     formulaOfSome: '파드 {{current}}개 중 {{count}}개 측정: {{count}} × {{value}} ÷ {{target}} = {{result}}',
     up: '{{count}}개로 확장',

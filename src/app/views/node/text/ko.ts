@@ -32,9 +32,7 @@ export const nodeView = {
     connecting: '시작 중',
     adapter: 'cri-dockerd를 거쳐 dockerd 호출',
     noRuntime: '컨테이너 런타임에 연결할 수 없음',
-    manifests_one: '스태틱 파드 매니페스트 {{count}}개 발견',
     manifests_other: '스태틱 파드 매니페스트 {{count}}개 발견',
-    pods_one: '파드 {{count}}개 관리 중',
     pods_other: '파드 {{count}}개 관리 중',
   },
   cri: {
@@ -47,7 +45,6 @@ export const nodeView = {
   },
   network: {
     missing: '설치 안 됨',
-    rules_one: '규칙 {{count}}개',
     rules_other: '규칙 {{count}}개',
     cni: '네트워크 플러그인은 각 파드의 샌드박스에 IP 주소를 할당합니다.',
     proxy: '서비스의 트래픽을 파드로 보내는 규칙을 작성합니다.',
@@ -83,7 +80,6 @@ export const nodeView = {
     object: '파드 오브젝트',
     deleted: '삭제됨',
     recreated: '다시 생성됨',
-    running_one: '실행 중, 재시작 {{count}}회',
     running_other: '실행 중, 재시작 {{count}}회',
   },
   setting: {

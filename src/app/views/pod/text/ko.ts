@@ -25,7 +25,6 @@ export const podView: Translation<typeof en> = {
   probeRow: '{{probe}}: {{time}}마다 {{handler}}',
   failures: '연속 실패 {{failed}}/{{threshold}}회',
   beats: '성공 {{passed}}회, 실패 {{failed}}회',
-  failuresLeft_one: '한 번 더 실패하면 kubelet이 종료시킵니다.',
   failuresLeft_other: '{{count}}번 더 실패하면 kubelet이 종료시킵니다.',
   noLiveness: 'liveness 프로브가 없어서 재시작되지 않습니다.',
   backOffEnds: '{{time}} 뒤에 재시작 백오프가 끝납니다.',
@@ -39,9 +38,7 @@ export const podView: Translation<typeof en> = {
   exit: '{{reason}}, 종료 코드 {{code}}',
   oom: '메모리 제한 초과 → OOMKilled ({{code}})',
   kill: {
-    probe_one: '{{probe}} {{count}}회 실패 → kubelet이 종료',
     probe_other: '{{probe}} {{count}}회 실패 → kubelet이 종료',
-    short_one: '{{count}}회 실패 → 종료',
     short_other: '{{count}}회 실패 → 종료',
     deleted: '파드 종료 → SIGTERM',
     other: 'kubelet이 중지',

@@ -9,7 +9,6 @@ export const poll: Translation<typeof english> = {
     '진행 중인 질문이 없고, 세션은 길어서 QR 코드에 담을 수 없습니다. 발표를 마친 뒤 공유에서 링크를 보내세요.',
   hint: '코드를 찍고 답을 고른 다음 휴대폰을 들어 보이세요. 선택한 답이 화면에 글자와 색으로 표시됩니다.',
   scan: '코드를 스캔하고 답을 고르세요.',
-  answers_one: '응답 {{count}}건',
   answers_other: '응답 {{count}}건',
   counted: '집계했습니다. 앞의 화면을 보세요.',
   sending: '답을 보내는 중입니다…',

@@ -14,7 +14,6 @@ export const shops: Translation<typeof english> = {
   resultIn: '결과까지 {{seconds}}초',
   placement: '{{node}}: shop {{shop}}개, cart {{cart}}개',
   replicas: '레플리카 설정은 shop {{shop}}개, cart {{cart}}개입니다.',
-  gap_one: '트래픽이 꺼진 노드를 피하기 전까지 요청 {{count}}개가 실패했습니다.',
   gap_other: '트래픽이 꺼진 노드를 피하기 전까지 요청 {{count}}개가 실패했습니다.',
   yes: '예',
   no: '아니요',
@@ -25,7 +24,6 @@ export const shops: Translation<typeof english> = {
     text: '학생마다 쇼핑몰을 하나씩 받아 장애에 대비하고 결과를 예측합니다. 강사가 장애를 일으킨 뒤 함께 토론합니다. 세 라운드에 약 20분이 걸립니다.',
     kept: '활동은 별도의 클러스터에서 진행됩니다. 활동을 끝내면 지금의 클러스터와 모든 작업이 돌아옵니다.',
     nobody: '아직 참여한 학생이 없습니다. 다음 화면에 참여 코드가 나옵니다.',
-    joined_one: '{{count}}명이 참여했으며 리허설에서도 쇼핑몰을 받습니다. 시작한 뒤에도 참여할 수 있습니다.',
     joined_other: '{{count}}명이 참여했으며 리허설에서도 쇼핑몰을 받습니다. 시작한 뒤에도 참여할 수 있습니다.',
     rehearse: '봇 30개로 리허설',
     play: '학생들과 시작',
@@ -109,19 +107,13 @@ export const shops: Translation<typeof english> = {
   summary: {
     waiting: '참여해서 쇼핑몰을 받으세요.',
     waitingText: '학생이 참여하면 여기에 쇼핑몰이 나타납니다.',
-    votes_one: '{{all}}명 중 {{count}}명이 예측했습니다.',
     votes_other: '{{all}}명 중 {{count}}명이 예측했습니다.',
     quota: 'shop에는 cart가 필요하고, 쿼터는 파드 {{pods}}개입니다.',
-    up_one: '쇼핑몰 {{all}}개 중 {{count}}개가 정상입니다.',
     up_other: '쇼핑몰 {{all}}개 중 {{count}}개가 정상입니다.',
-    wereUp_one: '{{seconds}}초 뒤에는 {{all}}개 중 {{count}}개가 정상이었습니다.',
     wereUp_other: '{{seconds}}초 뒤에는 {{all}}개 중 {{count}}개가 정상이었습니다.',
     none: '판정할 수 있는 쇼핑몰이 없습니다.',
-    lucky_one: '그중 {{count}}개는 운이 좋았을 뿐입니다.',
     lucky_other: '그중 {{count}}개는 운이 좋았을 뿐입니다.',
-    predicted_one: '{{count}}명이 정상을 예측했습니다.',
     predicted_other: '{{count}}명이 정상을 예측했습니다.',
-    untested_one: '그 밖의 {{count}}개는 판정할 수 없습니다.',
     untested_other: '그 밖의 {{count}}개는 판정할 수 없습니다.',
     previous: '지난 시도에서는 {{shops}}개 중 {{up}}개가 운에 기대지 않고 버텼습니다.',
   },
@@ -133,7 +125,6 @@ export const shops: Translation<typeof english> = {
   tile: {
     preparing: '준비 중…',
     predicted: '✓ 예측 완료',
-    failed_one: '요청 {{count}}개 실패',
     failed_other: '요청 {{count}}개 실패',
     quota: '쿼터 초과',
     missing: '{{app}} {{kind}} 없음',
@@ -162,9 +153,7 @@ export const shops: Translation<typeof english> = {
   },
   chart: {
     title: '요청:',
-    answered_one: '성공 {{count}}개',
     answered_other: '성공 {{count}}개',
-    failed_one: '실패 {{count}}개',
     failed_other: '실패 {{count}}개',
     judged: '{{from}}–{{to}}초로 결과 판정',
   },
@@ -204,7 +193,6 @@ export const shops: Translation<typeof english> = {
     failing: '내 쇼핑몰의 요청 일부가 실패합니다.',
     down: '내 쇼핑몰이 중단되었습니다.',
     untested: '내 쇼핑몰은 판정할 수 없습니다.',
-    failed_one: '지금까지 요청 {{count}}개가 실패했습니다.',
     failed_other: '지금까지 요청 {{count}}개가 실패했습니다.',
     previous: '지난 시도: {{status}}.',
     creating: '쇼핑몰을 만드는 중…',
@@ -298,12 +286,8 @@ export const shops: Translation<typeof english> = {
     spread: 'shop과 cart 모두 파드가 서로 다른 노드에 있어, 어느 노드가 꺼져도 하나씩은 남습니다.',
     replaced:
       '{{node}} 노드가 꺼져 {{app}} 파드가 남지 않았지만 다른 파드가 제때 Ready가 되었습니다. 기본값으로는 5분 넘게 걸리며, tolerationSeconds가 짧으면 빨라집니다.',
-    oneNode_one:
-      'Ready인 {{app}} 파드({{count}}개)가 {{node}}에만 있었습니다. 그 노드가 꺼졌다면 하나도 남지 않았을 것입니다.',
     oneNode_other:
       'Ready인 {{app}} 파드({{count}}개)가 {{node}}에만 있었습니다. 그 노드가 꺼졌다면 하나도 남지 않았을 것입니다.',
-    lostAll_one:
-      '모든 요청에 필요한 {{app}} 파드({{count}}개)가 {{node}}에만 있었습니다. 기본 설정에서는 5분 넘게 지나야 파드가 교체됩니다.',
     lostAll_other:
       '모든 요청에 필요한 {{app}} 파드({{count}}개)가 {{node}}에만 있었습니다. 기본 설정에서는 5분 넘게 지나야 파드가 교체됩니다.',
     heldBack:

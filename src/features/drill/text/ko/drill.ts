@@ -13,7 +13,6 @@ export const drill: Translation<typeof english> = {
   next: '다음 장애',
   save: 'Markdown으로 저장',
   hasFix: '검증된 해결 방법 있음',
-  byFailure_one: '영향이 있는 장애 {{count}}건',
   byFailure_other: '영향이 있는 장애 {{count}}건',
   showMore: '{{more}}개 더 보기',
   showFewer: '간단히 보기',
@@ -29,9 +28,7 @@ export const drill: Translation<typeof english> = {
     stuck: '일부 파드가 교체되지 않습니다.',
   },
   shown: {
-    outage_one: '워크로드 {{count}}개에 남은 파드가 없습니다',
     outage_other: '워크로드 {{count}}개에 남은 파드가 없습니다',
-    degraded_one: '워크로드 {{count}}개의 가용성이 저하됩니다',
     degraded_other: '워크로드 {{count}}개의 가용성이 저하됩니다',
     blocked: '드레인이 끝나지 않습니다',
     none: '모든 워크로드가 계속 동작합니다',

@@ -116,7 +116,6 @@ export const ownYaml: Translation<typeof english> = {
   fix: {
     testing: '사본에서 수정안을 테스트하는 중…',
     or: '또는',
-    lines_one: '{{list}}번째 줄',
     lines_other: '{{list}}번째 줄',
     inOriginal: '원본 파일에서 수정: {{label}}',
     made: '적용함: {{label}}',
@@ -128,7 +127,6 @@ export const ownYaml: Translation<typeof english> = {
     runNow: '지금 테스트',
     suspended: '{{name}} 잡이 일시 중지되어 있습니다.',
     complete: '{{name}} 잡이 성공적으로 완료되었습니다.',
-    succeeded_one: '파드 {{count}}개가 코드 0으로 종료되었습니다.',
     succeeded_other: '파드 {{count}}개가 코드 0으로 종료되었습니다.',
   },
   idle: {
@@ -136,18 +134,13 @@ export const ownYaml: Translation<typeof english> = {
     unbound: '{{object}}은(는) Pending 상태이며, 사용 중인 파드가 없습니다.',
   },
   overall: {
-    allReady_one: '모든 파드({{count}}개)가 Ready 상태입니다.',
     allReady_other: '모든 파드({{count}}개)가 Ready 상태입니다.',
     bothReady: '파드 2개가 모두 Ready 상태입니다.',
     someReady: '파드 {{count}}개 중 {{ready}}개가 Ready 상태입니다.',
     statuses: '나머지 파드의 상태: {{statuses}}.',
-    withAdded_one: '실행되지만, 파일에 없는 항목 {{count}}개를 Kubeglass가 추가했습니다.',
     withAdded_other: '실행되지만, 파일에 없는 항목 {{count}}개를 Kubeglass가 추가했습니다.',
-    finished_one: '파드 {{count}}개가 성공적으로 완료되었습니다.',
     finished_other: '파드 {{count}}개가 성공적으로 완료되었습니다.',
     noPods: '거부된 오브젝트는 없으며, 실행 중인 파드도 없습니다.',
-    standIns_one:
-      '파드 {{count}}개는 이미지 대신 단순한 모의 프로그램(stand-in)을 실행하므로, 앱의 코드는 시험하지 않습니다.',
     standIns_other:
       '파드 {{count}}개는 이미지 대신 단순한 모의 프로그램(stand-in)을 실행하므로, 앱의 코드는 시험하지 않습니다.',
     served: '가상 사용자의 요청이 성공합니다.',

@@ -17,7 +17,6 @@ export const lesson: Translation<typeof english> = {
     session: '레슨: {{title}} (업데이트 전)',
     failed: '업데이트된 레슨을 준비하지 못했습니다. 진도는 그대로 있습니다. 페이지를 새로 고친 뒤 다시 시도하세요.',
   },
-  unfinished_one: '{{step}}단계 · 명령 {{count}}개',
   unfinished_other: '{{step}}단계 · 명령 {{count}}개',
   restarted:
     '그동안 레슨 내용이 바뀌어 처음부터 다시 시작합니다. 클러스터를 변경했다면 그 작업은 세션 목록에 있습니다.',
@@ -119,9 +118,7 @@ export const lesson: Translation<typeof english> = {
     challengesText: '고장 난 클러스터의 원인을 찾아 복구하세요.',
     start: '시작',
     continue: '이어서 하기',
-    about_one: '약 {{count}}분',
     about_other: '약 {{count}}분',
-    minutes_one: '{{count}}분',
     minutes_other: '{{count}}분',
     completed: '완료',
     articles: '레슨을 글로 읽기',

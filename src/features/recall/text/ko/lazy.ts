@@ -153,7 +153,6 @@ export const recall: Translation<typeof english> = {
   leave: '라운드 나가기',
   review: {
     title: '복습',
-    offer_one: '전에 틀린 문제 {{count}}개를 다시 풀어 보세요.',
     offer_other: '전에 틀린 문제 {{count}}개를 다시 풀어 보세요.',
     place: '복습 {{current}}/{{total}}',
     predicted: '레슨에서 예측했던 문제입니다. 복습에서는 묻기만 하고 실행하지 않습니다.',

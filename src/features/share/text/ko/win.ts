@@ -7,7 +7,6 @@ export const win: Translation<typeof english> = {
   shutDown: '{{node}} 정상 종료',
   failedRequests: '실패한 요청',
   firstRun: '첫 시도',
-  keptUsing_one: '서비스가 {{time}} 동안 꺼진 파드로 요청을 보냈습니다',
   keptUsing_other: '서비스가 {{time}} 동안 꺼진 파드로 요청을 보냈습니다',
   yourRun: '이번 시도',
   allAnswered: '모든 요청에 응답했습니다',

@@ -32,7 +32,6 @@ export const slides: Translation<typeof english> = {
     failed: '나머지 슬라이드를 준비하지 못했습니다. 연결을 확인하거나 레슨을 슬라이드로 다시 여세요.',
   },
   cancel: '취소',
-  inserted_one: '“{{title}}”에서 슬라이드 1개를 삽입했습니다.',
   inserted_other: '“{{title}}”에서 슬라이드 {{count}}개를 삽입했습니다.',
   stuck: '“{{title}}”의 {{step}}단계에 도달하지 못해 슬라이드가 그 앞에서 끝납니다.',
   failed: '“{{title}}” 슬라이드를 만들지 못했습니다. 네트워크 연결을 확인하고 다시 시도하세요.',

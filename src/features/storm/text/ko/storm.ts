@@ -16,7 +16,6 @@ export const storm: Translation<typeof english> = {
     yesterday: '어제 미션의 풀이 보기',
   },
   before: {
-    title_one: '{{count}}분 뒤에 장애 미션이 시작됩니다.',
     title_other: '{{count}}분 뒤에 장애 미션이 시작됩니다.',
     text: '노드에 장애가 나고 트래픽이 급증합니다. 레플리카와 노드를 늘리면 도움이 되지만 코인이 듭니다.',
   },
@@ -71,7 +70,6 @@ export const storm: Translation<typeof english> = {
     title: '장애 미션이 끝났습니다: {{coins}}코인',
     answered: '요청 {{total}}건 중 {{answered}}건에 응답했습니다.',
     noneFailed: '실패한 요청이 없습니다.',
-    worst_one: '{{minute}}분째에 가장 많은 {{count}}건이 실패했습니다.',
     worst_other: '{{minute}}분째에 가장 많은 {{count}}건이 실패했습니다.',
     spent: '레플리카와 노드에 {{coins}}코인이 들었습니다.',
     practice: '연습 기록',
@@ -92,17 +90,11 @@ export const storm: Translation<typeof english> = {
     nodeFailed:
       '{{node}}에 장애가 났는데도 요청이 계속 전달되었습니다. 쿠버네티스는 노드가 `NotReady`로 표시될 때까지 그 노드를 계속 사용합니다.',
     notSpread: '파드 {{total}}개 중 {{count}}개가 장애가 난 {{node}}에 있었습니다. 레플리카를 여러 노드에 분산하세요.',
-    allLost_one: '쇼핑몰의 파드 {{count}}개가 모두 장애가 난 노드에 있었습니다. 레플리카를 늘리세요.',
     allLost_other: '쇼핑몰의 파드 {{count}}개가 모두 장애가 난 노드에 있었습니다. 레플리카를 늘리세요.',
-    overloaded_one:
-      '요청을 처리하던 파드 {{count}}개로는 급증한 트래픽을 감당하지 못해 요청이 시간 초과되었습니다. 레플리카를 늘리세요.',
     overloaded_other:
       '요청을 처리하던 파드 {{count}}개로는 급증한 트래픽을 감당하지 못해 요청이 시간 초과되었습니다. 레플리카를 늘리세요.',
-    pending_one:
-      '파드가 부족했는데, 실행할 수 있는 노드가 없어 {{count}}개가 `Pending` 상태였습니다. 파드의 리소스 요청을 노드의 용량과 비교해 보세요.',
     pending_other:
       '파드가 부족했는데, 실행할 수 있는 노드가 없어 {{count}}개가 `Pending` 상태였습니다. 파드의 리소스 요청을 노드의 용량과 비교해 보세요.',
-    cordoned_one: '파드가 부족했는데, {{node}}이(가) 코든(cordon)된 동안 {{count}}개가 `Pending` 상태였습니다.',
     cordoned_other: '파드가 부족했는데, {{node}}이(가) 코든(cordon)된 동안 {{count}}개가 `Pending` 상태였습니다.',
     notServing:
       '응답할 수 없는 파드에 요청이 전달되었습니다. readiness 프로브를 쓰면 이런 파드가 서비스의 엔드포인트에서 제외됩니다.',

@@ -64,15 +64,12 @@ export const diagnosis: Translation<typeof english> = {
     waiting: '노드가 모두 NotReady이므로 그 노드의 파드도 Ready로 보지 않습니다.',
     over: '노드는 모두 NotReady이며, 축출할 파드는 남아 있지 않습니다.',
   },
-  evicted_one: '이 노드에서 파드 {{count}}개가 축출되거나 거부되었습니다.',
   evicted_other:
     '이 노드에서 파드 {{count}}개가 축출되거나 거부되었습니다. 스케줄러가 이 노드에 다시 배정한 대체 파드도 함께 셉니다.',
   servedByStaleRules:
     '`{{name}}` 서비스에 Ready 엔드포인트가 없는데도 요청은 성공합니다. kube-proxy가 이 변경을 받지 못해 각 노드의 이전 규칙이 계속 파드로 트래픽을 보내기 때문입니다.',
   rollout: {
-    serving_one: '롤아웃은 멈췄지만 이전 파드가 계속 요청을 처리합니다.',
     serving_other: '롤아웃은 멈췄지만 이전 파드가 계속 요청을 처리합니다.',
-    ready_one: '롤아웃은 멈췄지만 이전 파드 {{count}}개는 아직 Ready 상태입니다.',
     ready_other: '롤아웃은 멈췄지만 이전 파드 {{count}}개는 아직 Ready 상태입니다.',
     gone: '롤아웃이 멈췄고, 이전 파드는 남아 있지 않습니다.',
     outdated:

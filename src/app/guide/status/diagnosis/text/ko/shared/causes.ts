@@ -5,9 +5,7 @@ export const causes = {
   effect: '근본 원인은 {{other}}§2에 있습니다.',
   ended: '`{{container}}` 컨테이너의 마지막 종료 코드는 {{code}}(`{{ended}}`)입니다.',
   ended_StartError: '`{{container}}` 컨테이너의 명령을 시작하지 못했습니다.',
-  pending_one: '{{who}}는 실행할 노드가 없어 Pending 상태입니다.',
   pending_other: '{{who}}는 실행할 노드가 없어 Pending 상태입니다.',
-  nodes_one: '노드 {{count}}개',
   nodes_other: '노드 {{count}}개',
   obstacle: {
     cpu: '{{nodes}}는 CPU가 부족합니다.',
@@ -31,9 +29,7 @@ export const causes = {
       text: '`metadata.finalizers`에서 파이널라이저(finalizer)가 제거될 때까지 파드가 API에 남습니다.',
     },
     evicted: {
-      title_one: '{{node}}에서 {{who}}가 축출되었습니다.',
       title_other: '{{node}}에서 파드 {{count}}개가 축출되었습니다.',
-      title_limit_one: '{{who}}가 축출되었습니다.',
       title_limit_other: '{{who}}가 축출되었습니다.',
       text: '노드의 디스크나 메모리가 부족했습니다. 축출된 파드는 재시작되지 않으며, 삭제할 때까지 목록에 남습니다.',
       text_limit: '파드가 자신의 제한보다 많은 디스크 공간을 사용했습니다. 축출된 파드는 재시작되지 않습니다.',
@@ -114,7 +110,6 @@ export const causes = {
       text: '이 제한으로는 어떤 프로세스도 시작할 수 없습니다. 단위를 확인하세요. `512Mi`는 512MiB이지만 `512m`은 약 0.5바이트입니다.',
     },
     throttled: {
-      title_one: '{{who}}가 CPU 제한에 걸려 스로틀링됩니다.',
       title_other: '{{who}}가 CPU 제한에 걸려 스로틀링됩니다.',
       text: '`{{container}}` 컨테이너가 과부하 상태입니다. CPU를 {{millicores}}m(1000m은 CPU 1개)만 쓸 수 있어 {{probe}} 프로브가 시간 초과됩니다. 제한이나 레플리카를 늘리거나 부하를 줄이세요.',
       text_starting:
@@ -125,7 +120,6 @@ export const causes = {
       text: '{{node}}의 CPU가 모두 사용 중이어서 리소스 요청에 비례해 나뉩니다. `{{container}}` 컨테이너는 {{millicores}}m(1000m은 CPU 1개)만 받아 {{probe}} 프로브를 통과하지 못했습니다. CPU 리소스 요청을 늘리세요.',
     },
     overloaded: {
-      title_one: '{{who}}가 과부하 상태입니다.',
       title_other: '{{who}}가 과부하 상태입니다.',
       text: '`{{container}}` 컨테이너가 {{node}}의 CPU를 거의 다 쓰고도 일이 밀려 {{probe}} 프로브가 실패합니다. 다른 노드에 레플리카를 늘리거나 부하를 줄이세요.',
     },
@@ -134,7 +128,6 @@ export const causes = {
       text: '`{{container}}` 컨테이너가 연결을 시도하지만, `{{service}}` 서비스에는 동작하는 파드가 없습니다.',
     },
     postStart: {
-      title_one: '{{who}}가 postStart 훅을 기다립니다.',
       title_other: '{{who}}가 postStart 훅을 기다립니다.',
       text: '`{{container}}` 컨테이너의 훅이 아직 실행 중이며 시간 제한은 없습니다. 파드는 훅이 끝날 때까지 `{{status}}` 상태입니다.',
     },
@@ -143,7 +136,6 @@ export const causes = {
       text: '훅이 실패할 때마다 kubelet이 `{{container}}` 컨테이너를 종료합니다.',
     },
     unfinished: {
-      title_one: '{{who}}가 아직 완료되지 않았습니다.',
       title_other: '{{who}}가 아직 완료되지 않았습니다.',
       text: '`{{container}}` 컨테이너는 성공했지만, 파드는 모든 컨테이너가 끝나야 완료됩니다.',
     },
@@ -164,7 +156,6 @@ export const causes = {
       text: '`{{container}}` 컨테이너는 종료 코드 0으로 끝나지만, `restartPolicy: Always`에서는 계속 실행되어야 합니다. 계속 실행되는 명령을 지정하거나 잡을 사용하세요.',
     },
     crashLoop: {
-      title_one: '{{who}}가 계속 비정상 종료됩니다.',
       title_other: '{{who}}가 계속 비정상 종료됩니다.',
       text: '`{{container}}` 컨테이너의 종료 코드는 {{code}}입니다. kubelet은 재시작할 때마다 더 오래 기다립니다(`CrashLoopBackOff`).',
     },
@@ -174,12 +165,10 @@ export const causes = {
       text_now: '`{{container}}` 컨테이너의 종료 코드는 {{code}}입니다.',
     },
     readiness: {
-      title_one: '{{who}}의 readiness 프로브가 실패합니다.',
       title_other: '{{who}}의 readiness 프로브가 실패합니다.',
       text: '컨테이너는 실행 중이지만, 서비스는 Ready가 아닌 파드를 사용하지 않습니다. 프로브의 포트와 경로를 확인하세요.',
     },
     notReady: {
-      title_one: '{{who}}가 아직 Ready 상태가 아닙니다.',
       title_other: '{{who}}가 아직 Ready 상태가 아닙니다.',
       text: '상태는 `{{status}}`입니다. 어디까지 진행되었는지는 파드의 이벤트에서 확인하세요.',
       text_final: '상태는 `{{status}}`입니다. Kubeglass가 대기를 마쳤지만 원인을 찾지 못했습니다.',

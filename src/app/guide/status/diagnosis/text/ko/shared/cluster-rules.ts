@@ -34,7 +34,6 @@ export const clusterRules = {
   claim: {
     title: 'PVC의 조건이 {{other}}과(와) 맞지 않습니다.',
     title_size: 'PVC가 볼륨보다 큰 용량을 요청합니다.',
-    text_size_one: 'PVC는 `{{first}}`을(를)§1 요청하지만, 하나뿐인 볼륨의 용량은 `{{second}}`입니다§2.',
     text_size_other:
       'PVC는 `{{first}}`을(를)§1 요청하지만, 조건에 가장 가까운 {{other}}의 용량은 `{{second}}`입니다§2.',
     text_class:

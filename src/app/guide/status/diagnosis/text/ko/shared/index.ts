@@ -74,7 +74,6 @@ export const korean = {
       '`{{image}}`이(가) `{{server}}`에 보내는 쿼리. Kubeglass에는 그 사용자나 데이터가 없을 수 있어 모의 프로그램을 대신 실행했습니다.',
     host: '`{{source}}`의§1 `{{host}}` 주소. 이름이 같거나 비슷한 서비스가 없으므로 선택 사항이거나 다른 파일에 있는 서비스일 수 있습니다.',
     secretAddress: '`{{source}}`이(가)§1 시크릿에서 읽는 주소. 이름이 같거나 비슷한 서비스가 없습니다.',
-    targetPort_one: '{{object}}의 {{ports}} 포트§1. 호출하는 곳이 없고, 파드도 이 포트를 열지 않는 것으로 보입니다.',
     targetPort_other: '{{object}}의 {{ports}} 포트§1. 호출하는 곳이 없고, 파드도 이 포트를 열지 않는 것으로 보입니다.',
     schedule: '{{object}}의 잡§1. 실행하는 동안 예약된 시각이 되지 않았습니다.',
     initScript:
@@ -118,7 +117,6 @@ export const korean = {
   },
   tested: {
     requests: '사본에서 테스트함: 요청 {{total}}개 중 {{answered}}개가 성공합니다.',
-    pods_one: '사본에서 테스트함: 파드가 Ready 상태입니다.',
     pods_other: '사본에서 테스트함: 파드 {{count}}개 중 {{count}}개가 Ready 상태입니다.',
     finished: '사본에서 테스트함: 성공적으로 완료됩니다.',
     accepted: '사본에서 테스트함: 거부되는 오브젝트가 없습니다.',
