@@ -71,8 +71,8 @@ test.each(cases)(
       await wait(gapS);
     }
     let now = await watch(440);
-    // Each remedy ends one cause: a confirmation for each node, its power, its taint, and a Deployment for each lone pod.
-    for (let round = 0; round < 8; round++) {
+    // Each remedy ends one cause: a confirmation for each node, its power or a new one, its taint, and a Deployment for each lone pod.
+    for (let round = 0; round < 12; round++) {
       const { status, facts, footer, said, last, document } = now;
       const isStuck = !status.action!.result;
       if (isStuck) expect(last.state, said).toBe('blocked');
@@ -80,7 +80,7 @@ test.each(cases)(
       const evidence = EVIDENCE.find(([headline]) => headline.test(document.headline))?.[1];
       if (evidence) expect(await kubectl('get pods'), said).toMatch(evidence);
       expect(footer.primary?.label, said).toMatch(
-        /^(Confirm that|Power on|Start|Remove the taint|Run \w+ in a Deployment)/,
+        /^(Confirm that|Add a node|Power on|Start|Remove the taint|Run \w+ in a Deployment)/,
       );
       footer.primary!.run!();
       now = await wait(1).then(() => watch(160));

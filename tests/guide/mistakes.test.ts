@@ -47,6 +47,8 @@ test('each Korean text has the values and line markers of the English one', () =
   const slotsOf = (texts: unknown): unknown =>
     typeof texts === 'string'
       ? new Set(texts.match(/\{\{\w+\}\}|§\d/g))
-      : Object.fromEntries(Object.entries(texts as object).map(([key, one]) => [key, slotsOf(one)]));
+      : Object.fromEntries(
+          Object.entries(texts as object).flatMap(([key, one]) => (key.endsWith('_one') ? [] : [[key, slotsOf(one)]])),
+        );
   expect(slotsOf(messagesOf('diagnosis', 'ko'))).toEqual(slotsOf(messagesOf('diagnosis', 'en')));
 });

@@ -47,8 +47,8 @@ test("a StatefulSet's pod waits until the node is confirmed off, and its disk th
     'Node controller marks it NotReady',
     'EndpointSlice controller takes 3 pods out of the Services',
     'Taint eviction controller evicts 3 pods',
-    'ReplicaSet controller creates 2 pods',
-    'StatefulSet controller waits for db-0',
+    'ReplicaSet controller replaces 2 pods',
+    'StatefulSet controller waits for db-0 to stop',
   ]);
   const details = await statusOf(store, 'en', { showsDetails: true });
   expect(JSON.stringify(details.document.body)).toContain(
@@ -71,7 +71,7 @@ test("a StatefulSet's pod waits until the node is confirmed off, and its disk th
 });
 
 test("a node that still has power isn't offered the out-of-service taint", async () => {
-  const { fault, after, nodeOf, store, follow } = await open([web, db]);
+  const { fault, after, nodeOf, store, follow } = await open([web, db], { count: 3, zones: ['a', 'b', 'c'] });
   await fault('stop', `${nodeOf('db')}/kubelet`);
   const stuck = await after(EVICTED_S);
   expect(stuck).toMatchObject({
@@ -87,16 +87,44 @@ test("a node that still has power isn't offered the out-of-service taint", async
   });
 });
 
-test('a disk stays in a zone that has no node left, even after the confirmation', async () => {
-  const { lose, follow, after } = await open([web, db], { count: 3, zones: ['zone-a', 'zone-b', 'zone-c'] });
-  const { node, headline, main, footer } = await lose('db');
-  expect([headline, main]).toEqual([expect.stringMatching(/^`db-0` can only run in zone-\w\.$/), `Power on ${node}`]);
+const ZONES = { count: 3, zones: ['zone-a', 'zone-b', 'zone-c'] };
+
+test('a disk stays in a zone that has no node left, until the zone gets a new one', async () => {
+  const { lose, follow } = await open([web, db], ZONES);
+  const { node, headline, main } = await lose('db');
+  const [zone] = /zone-\w/.exec(headline)!;
+  expect([headline, main]).toEqual([`\`db-0\` can only run in ${zone}.`, `Add a node in ${zone}`]);
+  expect(await follow(90)).toMatchObject({
+    cause: 'You added node-4',
+    text: expect.stringContaining("**Still stuck:** `db-0` can't be replaced yet."),
+    main: `Confirm that ${node} is off`,
+  });
+  expect((await follow(120)).users).toBe('served');
+});
+
+test('a pod that can only run in its zone waits there until the taint of the returned node is removed', async () => {
+  const { lose, follow, after, fault } = await open([web, db], ZONES);
+  const { node, headline, footer } = await lose('db');
   footer.more!.flatMap(({ actions }) => actions).find(({ label }) => label.startsWith('Confirm'))!.run!();
   const confirmed = await after(1).then(() => after(60));
-  expect(confirmed).toMatchObject({ headline, main });
-  expect(confirmed.steps.at(-1)).toMatch(/^Scheduler waits for a node in zone-/);
-  expect((await follow(60)).headline).toBe(`${node} is back, but still out of service.`);
+  expect([confirmed.headline, confirmed.steps.at(-1)]).toEqual([
+    headline,
+    expect.stringMatching(/^Scheduler waits for a node in zone-/),
+  ]);
+  await fault('power-on', node);
+  const back = await after(60);
+  expect(back.headline).toBe(`${node} is back, but still out of service.`);
+  expect(back.steps.filter((step) => step.includes('taint'))).toHaveLength(1);
   expect(await follow(90)).toMatchObject({ cause: `You put ${node} back in service`, users: 'served' });
+});
+
+test("a drain that kubectl refuses isn't told as a cordon", async () => {
+  const { kubectl, after, nodeOf } = await open([{ name: 'web', kind: 'Pod' }]);
+  await kubectl(`drain ${nodeOf('web')} --ignore-daemonsets`);
+  expect(await after(20)).toMatchObject({
+    headline: "The drain didn't finish.",
+    text: expect.stringContaining('no controller'),
+  });
 });
 
 test("a Deployment's replacement waits for a network disk, and can't leave a local one", async () => {
@@ -166,7 +194,10 @@ test.each([
 ])('%s', async (headline, tier, count, nodes) => {
   const { fault, after, follow, kubectl } = await open([tier], { count });
   await fault('power-off', nodes);
-  expect(await after(900)).toMatchObject({ headline, main: expect.stringMatching(/^Power on/) });
+  expect(await after(900)).toMatchObject({
+    headline,
+    main: expect.stringMatching(/room|left/.test(headline) ? /^Add a node$/ : /^Power on/),
+  });
   expect(/Terminating/.test(await kubectl('get pods'))).toBe(/room|left/.test(headline));
   expect((await follow(90)).users).toBe('served');
 });

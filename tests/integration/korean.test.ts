@@ -15,7 +15,7 @@ const [english, korean] = [await namespacesOf('en'), await namespacesOf('ko')];
 const HANGUL = /[가-힣]/;
 /** Terms from Kubernetes, key names and file formats are the same in every language. */
 const SAME =
-  /^(\W|\d|\{\{\w+\}\}|kubectl|get|etcd|containerd|DNS|CrashLoopBackOff|kube[\w-]*|YAML|JSON|PNG|SVG|QR|CPU|cpu|IP|CIDR|[A-Z]\w*(Autoscaler|Budget|Slice|Lease|Class)|Lease|Kubeglass|Docker|Compose|English|Ctrl|Shift|Alt|Tab|Esc|Enter|Space|Del|Pending|Running|(Not)?Ready|Unknown|SchedulingDisabled|app=web|canary|CoreDNS|GPU|HA|RBAC|raft|CRI|ms|MB|s|A|B|C|F|P|W|T)*$/;
+  /^(\W|\d|\{\{\w+\}\}|kubectl|get|etcd|containerd|DNS|CrashLoopBackOff|kube[\w-]*|YAML|JSON|PNG|SVG|QR|CPU|cpu|IP|CIDR|[A-Z]\w*(Autoscaler|Budget|Slice|Lease|Class)|Lease|Kubeglass|Docker|Compose|English|Ctrl|Shift|Alt|Tab|Esc|Enter|Space|Del|Pending|Running|Terminating|(Not)?Ready|Unknown|SchedulingDisabled|app=web|canary|CoreDNS|GPU|HA|RBAC|raft|CRI|ms|MB|s|A|B|C|F|P|W|T)*$/;
 
 /** Returns every string with its path. */
 function textsIn(value: unknown, path = ''): [string, string][] {
@@ -40,13 +40,15 @@ describe('Korean', () => {
     expect(left).toEqual([]);
   });
 
-  test('English and Korean have the same keys', () => {
+  test('Korean has the English keys, without the singular forms', () => {
     const keys = (texts: object): string[] =>
       textsIn(texts)
         .map(([path]) => path)
+        // The glossary keys these by each language's own words, and `terms.test.ts` checks them.
+        .filter((path) => !/^\/glossary\/(controllers\/|otherWords\/|terms\/.*\/word$)/.test(path))
         .sort();
     expect(korean).toHaveProperty('capacity');
-    expect(keys(korean)).toEqual(keys(english));
+    expect(keys(korean)).toEqual(keys(english).filter((key) => !key.endsWith('_one')));
   });
 
   test('a frozen process is never called paused, which is what the clock is', () => {

@@ -3,6 +3,8 @@ import { translate } from '../../i18n/index.ts';
 import { contributions } from '../../feature-api/index.ts';
 import { isTerminalBusy, store } from '../../state/index.ts';
 import { lazy } from '../../ui/lazy.tsx';
+import { isFailingCall, isOnlyGuessedAt, workloadCalls } from '../../state/queries/calls.ts';
+import { nameIn } from '../../../read-cluster/objects.ts';
 import { compact, paragraphs, type Block } from '../document/model.ts';
 import { isOwnNamespaceEmpty } from './choose.ts';
 import type { StatusDocument } from './model.ts';
@@ -48,7 +50,20 @@ function evidenceOf(situation: Situation): Block[] {
   );
   const canRun = !facts.isPast && !isApiDown(facts);
   const remedy = canRun && (confirmation(culprit ?? action, situation) ?? reinstatement(language));
-  return compact<Block>(remedy && command(remedy.line), ...(offers ?? []), !!load?.line && command(load.line));
+  return compact<Block>(
+    ...paragraphs(remedy ? translate('stalls', language)('command', { label: remedy.label }) : undefined),
+    remedy && command(remedy.line),
+    ...(offers ?? []),
+    !!load?.line && command(load.line),
+  );
+}
+
+/** Says why users are answered although a lost pod makes a call fail. The diagnosis says that of its own problems. */
+function guessNoteOf({ topic, action, facts, language }: Situation): Block[] {
+  if (topic !== 'action' || !action?.subjects[0]?.startsWith('nodes/') || facts.users !== 'served') return [];
+  const calls = workloadCalls(store().world, facts.nowUs);
+  const call = calls.find((one) => isFailingCall(one) && isOnlyGuessedAt(store().world, calls, one.from));
+  return call ? [{ kind: 'note', text: translate('stalls', language)('guessed', { name: nameIn(call.from) }) }] : [];
 }
 
 /**
@@ -72,6 +87,7 @@ export function bodyOf(
     [taskOf(situation), true],
     [evidenceOf(situation), !isStandInFirst && (!list || (topic === 'problem' && problem?.logLine))],
     [standIn, isStandInFirst],
+    [guessNoteOf(situation), true],
     [notes?.blocks ?? [], !list || (notes?.areNew && action === facts.actions.at(-1) && action?.result)],
     [contributions('statusNotice').flatMap((notice) => notice()), !list],
   ];

@@ -20,7 +20,7 @@ export interface ChosenStatus extends Words {
   readonly eyebrow: string;
   /** The action whose steps are listed. */
   readonly action: ActionRecord | undefined;
-  /** The earlier action whose loss is why requests still fail. */
+  /** The earlier action whose loss lasts. */
   readonly culprit: ActionRecord | undefined;
   /** The other actions, the latest first: those that are in progress, and those that have a result. */
   readonly open: readonly ActionRecord[];

@@ -51,7 +51,7 @@ function uncountedText({ facts: { filtered, hidesNames }, language }: Situation)
   ).join(' ');
 }
 
-/** Says why requests still fail, if that isn't the listed action's doing. */
+/** Says what is still lost, if that isn't the listed action's doing. */
 function culpritText({ culprit, facts, language }: Situation): string | false {
   if (!culprit) return false;
   const [voice, orphan] = [voiceFor(culprit, facts, language), orphanOf(culprit, facts)];

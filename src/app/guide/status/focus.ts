@@ -40,7 +40,7 @@ const affects = (action: ActionRecord, problem: KnownProblem): boolean =>
   concerns(problem, action) ||
   (action.kind === 'node-failure'
     ? problem.keys.some((key) => stepOf(action, 'unlisted')?.related.includes(key))
-    : problem.failsRequests);
+    : problem.failsRequests && !problem.mistake);
 
 /** Whether the action is a repair, and a node is on its way back. Starting a component may be part of that. */
 export function isRepairing(action: ActionRecord | undefined, { actions }: StatusFacts): boolean {
@@ -79,10 +79,11 @@ function explainsLoss(action: ActionRecord, { stalls }: StatusFacts): boolean {
 export const orphanOf = ({ result, subjects }: ActionRecord, { orphans }: StatusFacts): string | undefined =>
   subjects[0]?.startsWith('nodes/') ? result?.unreplaced.find((key) => orphans?.includes(key)) : undefined;
 
-/** The earlier action whose loss may be why requests still fail after the listed one. */
-function culpritOf(action: ActionRecord | undefined, facts: StatusFacts): ActionRecord | undefined {
-  if (!action?.result || !areUsersFailing(facts) || orphanOf(action, facts)) return undefined;
-  return facts.actions.findLast((one) => facts.stalls?.has(one.id) || orphanOf(one, facts));
+/** The earlier action whose loss outlasts the listed one. Without failing requests, only a change to a node is about it. */
+function culpritOf(action: ActionRecord | undefined, facts: StatusFacts, isFailing: boolean): ActionRecord | undefined {
+  if (!action?.result || orphanOf(action, facts) || !(isFailing || action.subjects[0]?.startsWith('nodes/')))
+    return undefined;
+  return facts.actions.findLast((one) => facts.stalls?.has(one.id) || (isFailing && orphanOf(one, facts)));
 }
 
 /** Whether the headline of an outage, or the steps of an action on a node, tell of a problem already. */
@@ -93,7 +94,7 @@ function isTold(problem: KnownProblem, action: ActionRecord | undefined, facts: 
   );
   const isOfNodes =
     problem.isNodeFailure || (problem.cause === 'powerOff' && losses.some(({ wait }) => wait?.obstacle));
-  const isAftermath = isOfNodes || (AFTERMATH.test(problem.cause) && !problem.mistake);
+  const isAftermath = isOfNodes || AFTERMATH.test(problem.cause);
   if (!outage && isAftermath && losses.some((one) => affects(one, problem))) return true;
   if (problem.cause === 'dnsDown' && action?.wait && (action.kind === 'start' || lostDns(facts))) return true;
   if (!problem.isNodeFailure) return problem.isOutage;
@@ -175,6 +176,10 @@ export function focusOf(facts: StatusFacts, diagnosis: Diagnosis, picked: Picked
   const earlier = others.filter((one) => one.result && !isPassed(one, actions[actions.indexOf(one) + 1]));
   const isWithAction = (one: KnownProblem): boolean => others.some((other) => isObstacleOf(one, other));
   const listed = untold.filter((one) => !isRedundant(one, action, facts) && !isWithAction(one));
-  const culprit = told.some((one) => one.failsRequests) ? culpritOf(action, facts) : undefined;
+  const culprit = culpritOf(
+    action,
+    facts,
+    told.some((one) => one.failsRequests),
+  );
   return { action, culprit, open, earlier, load, problem, listed, told };
 }

@@ -50,7 +50,7 @@ export function powerLossWords(
     return { title: t('nodeTitle', { name: subjectOf(action, voice) }), text: `${t('nodeText', { until })} ${cause}` };
   }
   if (wait?.kind !== 'repair' || !stepOf(action, 'halted')) return undefined;
-  if (cause) return { title: t('dnsTitle'), text: `${cause} ${t('frozen')}` };
+  if (cause) return { title: t('dnsTitle'), text: `${cause} ${t('dnsAdvice')}` };
   if (facts.outage?.component !== 'kube-apiserver') return undefined;
   return { title: t('title'), text: `${t('frozen')} ${dns?.params['verb'] === 'dns' ? t('noLookups') : ''}` };
 }

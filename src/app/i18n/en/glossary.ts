@@ -4,7 +4,10 @@ export const glossary = {
   search: 'Search terms',
   none: 'No terms match your search.',
   /** The other words that sentences use for a term's word. */
-  otherWords: { 'API server': 'kube-apiserver', evict: 'eviction', evicted: 'eviction' } as Record<string, string>,
+  otherWords: { 'API server': 'kube-apiserver', CoreDNS: 'DNS', evict: 'eviction', evicted: 'eviction' } as Record<
+    string,
+    string
+  >,
   /** A regular expression for words that only start like a term. English terms are whole words, so it needs none. */
   notTerms: '',
   terms: {

@@ -34,6 +34,8 @@ export const results = {
   drained_many: '{{name}} were drained.',
   drainText: 'A drained node gets no pods until you uncordon it.',
   notDrained: "The drain didn't finish.",
+  refused:
+    'kubectl only cordoned {{name}}, because it has a pod that no controller would replace, or one that needs an option such as `--ignore-daemonsets`.',
   left_one: "kubectl couldn't evict {{count}} pod.",
   left_other: "kubectl couldn't evict {{count}} pods.",
   removed: '{{name}} left the cluster.',

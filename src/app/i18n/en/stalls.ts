@@ -4,7 +4,8 @@ export const stalls = {
     title: "{{pods}} can't be replaced yet.",
     text: '{{node}} might still be running the old pod, and its controller never runs two at once.',
     text_disk: '{{node}} might still be writing to the disk, and a second writer could corrupt it.',
-    step: '**{{controller}}** waits for {{pods}}',
+    step: '**{{controller}}** waits for {{pods}} to stop',
+    anyway: "Its controller waits for the old pod to stop, but a new one couldn't start anyway.",
   },
   disk: {
     title: "{{pods}} can't get its disk yet.",
@@ -17,18 +18,18 @@ export const stalls = {
   on: "The node does still have power, so it isn't safe to declare it off.",
   local: {
     title: '{{pods}} can only run on {{node}}.',
-    text: 'Its disk is inside that machine, so no other node can use it. The data stays there until the node is back.',
+    text: 'The disk is inside {{node}}, so no other node can use it or its data.',
     step: '**Scheduler** waits for {{node}}, which has the disk',
   },
   zone: {
     title: '{{pods}} can only run in {{zone}}.',
-    text: "Its disk can't leave that zone, which has no working node left. The data stays there until the zone has one.",
+    text: "The disk still has its data, but it can't leave {{zone}}, which has no working node left.",
     step: '**Scheduler** waits for a node in {{zone}}',
   },
   outOfService: {
     title: '{{node}} is back, but still out of service.',
     text: "Kubernetes doesn't remove that taint by itself, so the scheduler can't use the node for {{pods}}.",
-    step: '**Scheduler** waits for the taint to be removed',
+    step: '**Scheduler** waits for the out-of-service taint to go',
   },
   noNodes: {
     title: 'No working node is left for {{pods}}.',
@@ -41,7 +42,7 @@ export const stalls = {
       'The remaining nodes have too little CPU left. The scheduler counts what pods request, not what they use.',
     text_memory:
       'The remaining nodes have too little memory left. The scheduler counts what pods request, not what they use.',
-    step: '**Scheduler** waits for a node with room',
+    step: '**Scheduler** waits for a node with room for {{pods}}',
   },
   paused: {
     title: 'Kubernetes has stopped evicting pods.',
@@ -65,9 +66,13 @@ export const stalls = {
     text: "The taint lets it remove the node's pods and take their disks without the kubelet.",
   },
   card: 'Waits for {{pods}} to stop',
-  still: '**Requests still fail:** {{title}}',
-  stillLost: '**Requests still fail:** no controller replaced {{pods}}.',
+  still: '**Still stuck:** {{title}}',
+  stillLost: '**Still missing:** no controller replaced {{pods}}.',
   unowned: '**No controller** replaces {{pods}}',
+  guessed:
+    "Real users might get errors now. Simulated ones don't, until you confirm the guessed call to {{name}} in the App view.",
+  addNode: 'Add a node in {{zone}}',
+  command: '**{{label}}** runs this command:',
   confirm: 'Confirm that {{node}} is off',
   deploy: 'Run {{name}} in a Deployment',
 } as const;

@@ -134,6 +134,7 @@ export const steps = {
     replicaset_up: '**Deployment controller** scales {{which}} up to {{replicas}}',
     replicaset_down: '**Deployment controller** scales {{which}} down to {{replicas}}',
     created: '**{{controller}}** creates {{pods}}',
+    replaced: '**{{controller}}** replaces {{pods}}',
     scheduled: '**Scheduler** picks {{nodes}}',
     assigned: '**Scheduler** assigns {{pods}} to {{nodes}}',
     attached: '**Attach/detach controller** attaches the disk to {{nodes}}',
@@ -314,8 +315,8 @@ export const steps = {
     countsAgain: 'The controller manager has a new leader, which started that wait again.',
     timerRestarted: 'The controller manager has a new leader, which started the eviction timer again.',
     taint: 'A failed node gets a taint, a mark that evicts (deletes) its pods.',
-    toleration: "The node might come back, so its pods aren't evicted at once.",
-    toleration_time: 'The node might come back, so a pod setting called a toleration delays the eviction by {{time}}.',
+    toleration: "A node might come back, so its pods aren't evicted at once.",
+    toleration_time: 'A node might come back, so a pod setting called a toleration delays the eviction by {{time}}.',
   },
   /** The control plane's machine has no power, or a node has failed during an outage. */
   outage: {
@@ -324,6 +325,7 @@ export const steps = {
     noLookups: 'DNS went down with it, so calls by name work only in apps that reuse a connection or an address.',
     dnsTitle: 'Requests fail because DNS is down too.',
     dnsText: "CoreDNS ran on {{nodes}}, so pods can't look up the Services that they call.",
+    dnsAdvice: 'The pods themselves keep running, and would still be found if DNS ran on worker nodes.',
     nodeTitle: "Kubernetes can't react to the loss of {{name}}.",
     nodeText: 'Until {{until}}, the lost pods stay in their Services and get no replacements.',
   },

@@ -7,7 +7,7 @@ export const glossary: Translation<typeof english> & { readonly terms: Words } =
   title: '용어집',
   search: '용어 찾기',
   none: '검색 결과가 없습니다.',
-  otherWords: { 'API 서버': 'kube-apiserver', Lease: '리스' },
+  otherWords: { 'API 서버': 'kube-apiserver', CoreDNS: 'DNS', Lease: '리스' },
   notTerms: '잡[^이의 ]|리스[트너크]',
   terms: {
     cluster: {

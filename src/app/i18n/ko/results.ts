@@ -30,6 +30,8 @@ export const results: Translation<typeof english> = {
   drained_many: '{{name}}의 드레인이 끝났습니다.',
   drainText: '드레인한 노드는 코든을 해제할 때까지 새 파드를 받지 않습니다.',
   notDrained: '드레인이 끝나지 못했습니다.',
+  refused:
+    '{{name}}에 대체할 컨트롤러가 없는 파드나 `--ignore-daemonsets` 같은 옵션이 필요한 파드가 있어 kubectl이 코든만 했습니다.',
   left_other: '파드 {{count}}개를 축출하지 못했습니다.',
   removed: '{{name}}이(가) 클러스터에서 제거되었습니다.',
   joined: '{{name}}이(가) {{time}} 만에 Ready가 되었습니다.',

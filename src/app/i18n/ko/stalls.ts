@@ -7,6 +7,7 @@ export const stalls: Translation<typeof english> = {
     text: '{{node}}에서 이전 파드가 아직 실행 중일 수 있는데, 이 컨트롤러는 같은 파드를 동시에 실행하지 않습니다.',
     text_disk: '{{node}}이(가) 아직 디스크에 쓰고 있을 수 있고, 두 곳에서 쓰면 데이터가 손상될 수 있습니다.',
     step: '**{{controller}}**이(가) {{pods}}의 종료 대기',
+    anyway: '컨트롤러는 이전 파드의 종료를 기다리지만, 종료되더라도 새 파드는 시작할 수 없습니다.',
   },
   disk: {
     title: '{{pods}}은(는) 아직 디스크를 연결할 수 없습니다.',
@@ -19,18 +20,18 @@ export const stalls: Translation<typeof english> = {
   on: '이 노드는 실제로 켜져 있으므로 꺼졌다고 알리면 위험합니다.',
   local: {
     title: '{{pods}}은(는) {{node}}에서만 실행할 수 있습니다.',
-    text: '디스크가 그 머신 안에 있어 다른 노드는 쓸 수 없습니다. 데이터는 노드가 돌아올 때까지 그대로 남습니다.',
+    text: '디스크가 {{node}} 안에 있어 다른 노드는 디스크와 데이터를 쓸 수 없습니다.',
     step: '**스케줄러**가 디스크가 있는 {{node}}의 복구 대기',
   },
   zone: {
     title: '{{pods}}은(는) {{zone}}에서만 실행할 수 있습니다.',
-    text: '디스크는 그 존을 벗어날 수 없는데, 존에 정상 노드가 없습니다. 데이터는 노드가 생길 때까지 그대로 남습니다.',
+    text: '데이터는 디스크에 그대로 있지만, 디스크가 있는 {{zone}} 영역에 정상 노드가 없습니다.',
     step: '**스케줄러**가 {{zone}}의 노드 대기',
   },
   outOfService: {
     title: '{{node}}이(가) 돌아왔지만 아직 out-of-service 상태입니다.',
     text: '이 테인트는 자동으로 제거되지 않아, 스케줄러가 {{pods}}을(를) 이 노드에 배정할 수 없습니다.',
-    step: '**스케줄러**가 테인트 제거 대기',
+    step: '**스케줄러**가 out-of-service 테인트 제거 대기',
   },
   noNodes: {
     title: '{{pods}}을(를) 실행할 정상 노드가 없습니다.',
@@ -41,7 +42,7 @@ export const stalls: Translation<typeof english> = {
     title: '{{pods}}을(를) 배정할 자리가 없습니다.',
     text_cpu: '남은 노드에 CPU가 부족합니다. 스케줄러는 실제 사용량이 아니라 파드의 리소스 요청을 계산합니다.',
     text_memory: '남은 노드에 메모리가 부족합니다. 스케줄러는 실제 사용량이 아니라 파드의 리소스 요청을 계산합니다.',
-    step: '**스케줄러**가 여유 있는 노드 대기',
+    step: '**스케줄러**가 {{pods}}을(를) 배정할 노드 대기',
   },
   paused: {
     title: '쿠버네티스가 파드 축출을 멈췄습니다.',
@@ -64,9 +65,13 @@ export const stalls: Translation<typeof english> = {
     text: '이 테인트가 있으면 kubelet 없이도 노드의 파드를 제거하고 디스크를 분리할 수 있습니다.',
   },
   card: '{{pods}}의 종료 대기',
-  still: '**요청은 여전히 실패합니다:** {{title}}',
-  stillLost: '**요청은 여전히 실패합니다:** {{pods}}을(를) 대체할 컨트롤러가 없었습니다.',
+  still: '**남은 문제:** {{title}}',
+  stillLost: '**남은 문제:** {{pods}}을(를) 대체할 컨트롤러가 없었습니다.',
   unowned: '{{pods}}을(를) 대체할 **컨트롤러 없음**',
+  guessed:
+    '실제 사용자라면 오류를 볼 수 있습니다. 시뮬레이션에도 반영하려면 앱 뷰에서 {{name}}에 대한 추측 호출을 확정하세요.',
+  addNode: '{{zone}}에 노드 추가',
+  command: '**{{label}}** 버튼은 다음 명령을 실행합니다.',
   confirm: '{{node}}이(가) 꺼졌다고 확인',
   deploy: '{{name}}을(를) 디플로이먼트로 실행',
 };

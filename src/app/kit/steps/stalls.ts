@@ -49,7 +49,14 @@ function findingOf(world: World, { wait }: ActionRecord, pod: ObjectRecord): Fin
   const node = nodeNameOf(pod);
   switch (wait!.obstacle) {
     case 'unconfirmed':
-      return placeFinding(world, disks, workers) ?? ['unconfirmed', node, { context: disks[0] && 'disk' }];
+      // A node that is only silent may well run the pod again.
+      return (
+        (isPoweredOff(world, node) && placeFinding(world, disks, workers)) || [
+          'unconfirmed',
+          node,
+          { context: disks[0] && 'disk' },
+        ]
+      );
     case 'disk': {
       const holder = disks.flatMap(({ nodes }) => nodes).find((one) => one !== node);
       const isInUse = disks.some(({ pods }) => pods.some((key) => nodeNameOf(world.object(key)!) === holder));
@@ -75,7 +82,7 @@ function findingOf(world: World, { wait }: ActionRecord, pod: ObjectRecord): Fin
 /** Undefined if the action isn't stuck because of a node's failure, or if only the diagnosis can say why. */
 export function stallOf(world: World, action: ActionRecord): Stall | undefined {
   const { wait, kind } = action;
-  const isOfNode = /^node-(failure|repair)$/.test(kind) || isOfService(action);
+  const isOfNode = /^(node-failure|node-repair|remove-node)$/.test(kind) || isOfService(action);
   const isKnown = wait?.obstacle && wait.obstacle !== obstacleOf(wait);
   const pod = (isKnown || (isOfNode && wait?.obstacle === 'unschedulable')) && world.object(wait!.objects[0]!);
   const [cause, node = '', values] = (pod && findingOf(world, action, pod)) || [];

@@ -65,6 +65,10 @@ const OF_NEW_PODS = /^(scheduled|attached|started|ready|stuck|finished|listed)$/
 export const isOmitted = (action: ActionRecord, kind: StepKind): boolean =>
   OMITTED[action.kind]?.includes(kind) === true;
 
+/** Whether some pods of a failed node stay lost. The others' last steps would then crowd out the reason. */
+const isHeld = (action: ActionRecord): boolean =>
+  action.kind === 'node-failure' && (isUnowned(action) || (isBlocked(action) && !stepOf(action, 'stuck')));
+
 function isListed(action: ActionRecord, { kind, count, params, atUs }: ActionStep): boolean {
   if (isOmitted(action, kind)) return false;
   const has = (other: StepKind): boolean => stepOf(action, other) !== undefined;
@@ -79,9 +83,9 @@ function isListed(action: ActionRecord, { kind, count, params, atUs }: ActionSte
   // Only earlier steps count, so that this one doesn't leave the list again.
   const had = (other: StepKind): boolean => (stepOf(action, other)?.atUs ?? Infinity) <= atUs;
   if (kind === 'removed') return !had('created');
-  // While one pod holds the recovery up, the others' last steps would crowd out the reason.
-  const isHeld = action.kind === 'node-failure' && /^(confirm|attach)$/.test(action.wait?.kind ?? '');
-  if (isHeld) return kind !== 'started' && (kind !== 'scheduled' || action.wait!.kind === 'attach');
+  if (kind === 'untainted') return action.params['isTainted'] !== true;
+  if (isHeld(action))
+    return kind !== 'started' && (kind !== 'scheduled' || /^(attach|start|ready)$/.test(action.wait?.kind ?? ''));
   return true;
 }
 
@@ -177,6 +181,10 @@ function variantOf(action: ActionRecord, step: ActionStep, voice: Voice): readon
       return [`${kind}_${params['verb']}`, { which: say(voice, `replicaSet.${replicaSetIn(action, step)}`) }];
     case 'scheduled':
       return [isByUser(step) ? 'bound' : count > 1 ? 'assigned' : kind, { nodes: nodesIn(related, voice) }];
+    case 'created': {
+      const isDone = isHeld(action) && /^(confirm|evict|)$/.test(action.wait?.kind ?? '');
+      return isDone ? ['replaced', { pods: say(voice, 'pods', { count }) }] : [kind];
+    }
     case 'attached':
       return [kind, { nodes: nodesIn(related, voice) }];
     case 'stuck':

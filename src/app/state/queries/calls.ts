@@ -1,7 +1,7 @@
 // Who calls whom, from what each container reports about its own calls.
 import type { CallsReading, CallState } from '../../../protocol/index.ts';
 import { unfinishedInitsOf } from '../../../read-cluster/containers.ts';
-import { calledService } from '../../../read-cluster/endpoints.ts';
+import { calledService, endpointsOf } from '../../../read-cluster/endpoints.ts';
 import { isPoweredOff } from '../../../read-cluster/nodes.ts';
 import { topOwnerKeyOf } from '../../../read-cluster/owners.ts';
 import { isActive, nodeNameOf } from '../../../read-cluster/pods.ts';
@@ -68,4 +68,11 @@ export function workloadCalls(world: World, atUs: number): WorkloadCall[] {
     calls.set(id, calls.has(id) ? merge(calls.get(id)!, call) : call);
   }
   return [...calls.keys()].sort().map((id) => calls.get(id)!);
+}
+
+/** Whether a workload has callers, and all of them only open a connection. */
+export function isOnlyGuessedAt(world: World, calls: readonly WorkloadCall[], workload: string): boolean {
+  const isOwn = (pod: string): boolean => !!world.object(pod) && topOwnerKeyOf(world, world.object(pod)!) === workload;
+  const incoming = calls.filter(({ service = '' }) => endpointsOf(world, service).some(({ pod }) => isOwn(pod)));
+  return incoming.length > 0 && incoming.every(({ guessedFrom }) => guessedFrom !== undefined);
 }

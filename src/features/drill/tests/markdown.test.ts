@@ -1,11 +1,14 @@
+import { createInstance } from 'i18next';
 import markdownIt from 'markdown-it';
 import { expect, test } from 'vitest';
 import { shop } from '../../../protocol/index.ts';
-import { sayerOf } from '../../../protocol/text/say.ts';
 import { drillReport as korean } from '../text/ko/report.ts';
 import { type Say, sayInEnglish } from '../logic/english.ts';
 import { markdownOf } from '../logic/markdown.ts';
 import type { DrillResults, Fix } from '../logic/types.ts';
+
+const options = { lng: 'ko', resources: { ko: { translation: korean } }, interpolation: { escapeValue: false } };
+const sayInKorean = (await createInstance(options).init()) as Say;
 
 /** Returns a report that has the text wherever a user's text can be. */
 function reportWith(text: string, say: Say = sayInEnglish): string {
@@ -78,7 +81,7 @@ test.each([
   'x\n```\n<b>\n````\n<b>',
   '~~~ &amp; \\',
 ])('case %# stays text in both languages', (text) => {
-  for (const say of [sayInEnglish, sayerOf(korean)]) {
+  for (const say of [sayInEnglish, sayInKorean]) {
     const [plain, report] = [reportWith('PLAIN', say), reportWith(text, say)];
     if (say === sayInEnglish) expect(markupOf(report)).toEqual(markupOf(plain));
     else expect(new Set(markupOf(report))).toEqual(new Set(markupOf(plain)));

@@ -3,8 +3,7 @@ import type { CauseId } from '../../../../diagnosis/model.ts';
 import { isOneOf } from '../../../../protocol/collections.ts';
 import { topOwnerKeyOf } from '../../../../read-cluster/owners.ts';
 import { type Language, translate } from '../../../i18n/index.ts';
-import { endpointsOf } from '../../../../read-cluster/endpoints.ts';
-import { isFailingCall, type WorkloadCall, workloadCalls } from '../../../state/queries/calls.ts';
+import { isFailingCall, isOnlyGuessedAt, workloadCalls } from '../../../state/queries/calls.ts';
 import { keyOf, nameIn } from '../../../../read-cluster/objects.ts';
 import type { World } from '../../../../world/world.ts';
 import type { ClusterProblem } from './diagnose.ts';
@@ -58,13 +57,6 @@ function culpritOf(
   // No edit brings back the pods of a failed node.
   if (hasLostPods && reason === 'notReady') return undefined;
   return isOneOf(reason, 'cannotStart', 'crashes', 'memory', 'notReady') ? callee : undefined;
-}
-
-/** Whether a workload has callers, and all of them only open a connection. */
-function isOnlyGuessedAt(world: World, calls: readonly WorkloadCall[], workload: string): boolean {
-  const isOwn = (pod: string): boolean => !!world.object(pod) && topOwnerKeyOf(world, world.object(pod)!) === workload;
-  const incoming = calls.filter(({ service = '' }) => endpointsOf(world, service).some(({ pod }) => isOwn(pod)));
-  return incoming.length > 0 && incoming.every(({ guessedFrom }) => guessedFrom !== undefined);
 }
 
 /** Undefined unless the request failed in a call that one of the user's workloads made. */

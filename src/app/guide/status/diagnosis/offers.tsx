@@ -1,11 +1,11 @@
 import { isOneOf } from '../../../../protocol/collections.ts';
-import { usesKubeadm, type ActionRecord } from '../../../../protocol/index.ts';
+import { type ActionRecord } from '../../../../protocol/index.ts';
 import { splitObjectKey } from '../../../../read-cluster/objects.ts';
 import { translate, useTexts, type Language } from '../../../i18n/index.ts';
 import { editBehavior } from '../../../kit/stand-ins/edit-behavior.ts';
 import { allowsStandIns } from '../../../kit/stand-ins/problems.ts';
 import { kubectl } from '../../../kit/gestures/actions.ts';
-import { addNodeStep } from '../../../kit/changes/add-node.ts';
+import { addNodeStep, canAddNode } from '../../../kit/changes/add-node.ts';
 import { ownsCluster, runSteps } from '../../../kit/changes/steps.ts';
 import { actionsOf } from '../../../state/queries/actions.ts';
 import { compact, type Action, type Block } from '../../document/model.ts';
@@ -45,13 +45,6 @@ function editAction(key: string, language: Language): Action {
     primary: true,
     run: () => store().offerLine(line, true),
   };
-}
-
-/** Whether a node would join by itself, and none is about to. */
-function canAddNode(): boolean {
-  const { topology, world } = store();
-  const isJoining = actionsOf(world).some(({ kind, result }) => kind === 'add-node' && !result);
-  return ownsCluster() && !isJoining && !topology.getState()?.autoscaler && !usesKubeadm(topology.getState());
 }
 
 /** Whether the action scaled a workload to 0, where it still is. */

@@ -41,6 +41,7 @@ function othersOf(situation: Situation): Pick<Footer, 'sign'> & Record<'current'
   // What the headline gives as its cause, or is repairing, isn't a second problem.
   const isCause = (one: ActionRecord): boolean =>
     (one.kind === 'stop' && one.subjects.some((id) => id.endsWith(`/${action?.wait?.obstacle}`))) ||
+    one === situation.culprit ||
     (one.kind === 'node-repair' && isRepairing(action, facts)) ||
     (topic === 'verdict' && one.id === facts.retry?.fault?.id) ||
     (topic === 'problem' && concerns(problem!, one));

@@ -23,7 +23,7 @@ import { toldAction, type Situation } from '../situation.ts';
 import { DEMO_NODE } from '../usePullableNode.ts';
 import { isAboutRun } from '../zero/attempt.ts';
 import { keepPlaying, lessonAfterWin, zeroMenu } from '../zero/offers.ts';
-import { confirmation, deployment, reinstatement } from './remedy.ts';
+import { confirmation, deployment, newNode, reinstatement } from './remedy.ts';
 import { repairAction } from './repair.ts';
 
 type Offer = (
@@ -68,10 +68,11 @@ const fix: Offer = ({ topic, problem, otherProblems, load }) =>
 /** Confirming that a node is off is the remedy only if another node can then run its pod. */
 const remedy: Offer = (situation) => {
   const [{ topic, facts, language }, action] = [situation, situation.culprit ?? situation.action];
-  const cause = action && facts.stalls?.get(action.id)?.cause;
+  const stall = action && facts.stalls?.get(action.id);
+  const cause = stall?.cause;
   if (topic !== 'action' || !(cause ?? action?.result)) return false;
   const own = cause === 'unconfirmed' || cause === 'disk' ? confirmation(action, situation) : reinstatement(language);
-  return cause ? (own ?? repairAction(language)) : (deployment(action!, situation) ?? own);
+  return stall ? (own ?? newNode(stall, language) ?? repairAction(language)) : (deployment(action!, situation) ?? own);
 };
 
 const problemActions: Offer = ({ problem, hasPanels }) =>

@@ -7,6 +7,9 @@ import { isReady, objectsOf } from '../../../../read-cluster/objects.ts';
 import { OUT_OF_SERVICE_TAINT } from '../../../../read-cluster/obstacles.ts';
 import { nodeNameOf } from '../../../../read-cluster/pods.ts';
 import { translate, type Language } from '../../../i18n/index.ts';
+import { addNodeStep, canAddNode } from '../../../kit/changes/add-node.ts';
+import { runSteps } from '../../../kit/changes/steps.ts';
+import type { Stall } from '../../../kit/steps/stalls.ts';
 import { kubectl } from '../../../kit/gestures/actions.ts';
 import { stepOf } from '../../../kit/steps/names.ts';
 import { mayChange, store } from '../../../state/index.ts';
@@ -44,6 +47,19 @@ export function reinstatement(language: Language): Remedy | undefined {
   const node = objectsOf(store().world, 'nodes').find((one) => isReady(one) && isOutOfService(one))?.object.metadata
     .name;
   return node ? taint(node, '-', translate('next', language)('untaint', { node })) : undefined;
+}
+
+/** A new node, where the pods lack only a place to run. */
+export function newNode({ cause, values: { zone = '' } }: Stall, language: Language): Action | undefined {
+  const peer =
+    cause === 'zone'
+      ? store()
+          .topology.getState()
+          ?.nodes.find((one) => one.zone === zone)?.name
+      : undefined;
+  if (!(peer ?? /^(room|noNodes)$/.test(cause)) || !canAddNode()) return undefined;
+  const label = peer ? translate('stalls', language)('addNode', { zone }) : translate('next', language)('addNode');
+  return { label, run: () => void runSteps([addNodeStep(peer)]) };
 }
 
 /** An object as it was before its first change in the second from `atUs` on. */

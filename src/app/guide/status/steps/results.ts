@@ -92,22 +92,23 @@ function failureSentences(telling: Telling, attempt: StatusFacts['retry']): Sent
   const waitedUs = Number(stepOf(action, 'tainted')?.params['seconds']) * SECOND_US;
   const waited = waitedUs > 0 && stepOf(action, 'evicted') && { wait: timeInWords(waitedUs, voice), context: 'waited' };
   const fates = fateSentences(telling);
+  const isUrgent = counted && FATES.some((fate) => fate !== 'daemon' && result.fates[fate]);
   const repairedUs = Number(params['repairedUs']) - atUs;
   return [
     counted,
-    // Without a count, the headline is the replacement.
-    ...(counted ? fates : []),
     key === 'inAll' && t('alongside'),
     attempt?.failed !== undefined && counted && t(attempt.first ? 'lastTime' : 'toBeat', { count: attempt.failed }),
     !isShared &&
       !attempt &&
       lastFailedUs < result.atUs - EARLY_US &&
       t('early', { time: timeInWords(lastFailedUs - atUs, voice) }),
+    // Lost data matters more than the time, unless that is the headline.
+    ...(isUrgent ? fates : []),
     result.outcome === 'repaired' && t('repaired', { time: timeInWords(repairedUs, voice) }),
     result.newPods > 0
       ? t('recovered', { count: result.newPods, ...timeOf(), ...waited })
       : result.outcome === 'done' && !fates.some(Boolean) && t('nothingToReplace'),
-    ...(counted ? [] : fates),
+    ...(isUrgent ? [] : fates),
     result.outcome === 'failed' && t('lostPods'),
     isOff && failed === 1 && result.newPods === 0 && firstFailedUs <= atUs && t('inTransit'),
   ];
@@ -120,6 +121,7 @@ function nodeSentences(telling: Telling): Sentences {
   const removed = stepOf(action, 'removed') ?? stepOf(action, 'evicted');
   switch (action.kind) {
     case 'cordon':
+      if (count > 0 && / drain /.test(action.line ?? '')) return [t('notDrained'), t('refused')];
       return [t('cordoned'), t('cordonText')];
     case 'drain':
       if (refused) return [t('notDrained'), t('left', { count: refused })];

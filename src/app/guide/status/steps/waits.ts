@@ -90,7 +90,8 @@ function explanationOf(action: ActionRecord, wait: ActionWait, facts: StatusFact
   }
   const notice = wait.kind === 'notice' && noticeOf(action, facts);
   if (!notice) return wait.kind === 'notice' ? '' : traffic;
-  const count = notice.deadEndpoints;
+  const own = facts.silentNodes!.filter(({ node }) => wait.objects.includes(`nodes/${node}`));
+  const count = own.reduce((sum, { deadEndpoints }) => sum + deadEndpoints, 0);
   return compact(
     say(voice, 'wait.grace', { grace: duration(notice.graceUs) }),
     notice.dueUs > action.atUs + notice.graceUs + 500_000 && say(voice, 'wait.countsAgain'),
@@ -105,18 +106,19 @@ function replacingTitle(action: ActionRecord, lost: number, voice: Voice): strin
   return say(voice, 'wait.replacing', { count: Math.max(count, 1) });
 }
 
-function stallWords(stall: Stall, voice: Voice): Words {
+function stallWords(stall: Stall, { wait }: ActionRecord, voice: Voice): Words {
   const { cause, isOff } = stall;
   const t = (key: string): string => stallText(stall, key, voice);
   const advice = (cause === 'unconfirmed' || cause === 'disk') && t(isOff ? 'off' : 'on');
-  return { title: t(`${cause}.title`), text: compact(t(`${cause}.text`), advice).join(' ') };
+  const first = wait?.kind === 'confirm' && !advice && t('unconfirmed.anyway');
+  return { title: t(`${cause}.title`), text: compact(first, t(`${cause}.text`), advice).join(' ') };
 }
 
 /** The headline of an action that has no result yet. It stays the same while quick steps follow each other. */
 export function waitWords(action: ActionRecord, facts: StatusFacts, voice: Voice): Words {
   const { wait, kind, steps } = action;
   const stall = facts.stalls?.get(action.id);
-  if (stall) return stallWords(stall, voice);
+  if (stall) return stallWords(stall, action, voice);
   if (wait?.obstacle) return { title: say(voice, `blocked.title.${obstacleOf(wait)}`, valuesOf(action, wait, voice)) };
   if (action.params['verb'] === 'out-of-service' && !stepOf(action, 'stopped') && wait && wait.kind !== 'evict') {
     const values = { name: subjectOf(action, voice) };

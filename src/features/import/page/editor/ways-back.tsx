@@ -6,6 +6,7 @@ import { useLanguage, useTexts } from '../../../../app/i18n/index.ts';
 import { useOpenSources } from '../../../../app/feature-api/index.ts';
 import { showGuide } from '../../../../app/shell/column/panes.ts';
 import { pageState, type PlaybackState, store, type Target, viewUs } from '../../../../app/state/index.ts';
+import { actionsOf } from '../../../../app/state/queries/actions.ts';
 import { Button, Glyph, useThrottled } from '../../../../app/ui/index.ts';
 import { yamlPanel } from '../open.ts';
 import { mistakeFinding } from '../verdict/mistake-findings.ts';
@@ -37,7 +38,9 @@ export function EditorLink() {
   const cluster = clusterAt(store(), nowUs);
   const mistakes = cluster.source.files?.mistakes?.(cluster).map((one) => mistakeFinding(one, language)) ?? [];
   const jobs = jobFindings(store(), nowUs, language).filter(({ explains = '' }) => !store().world.object(explains));
-  const [first] = [...mistakes, ...jobs].sort(bySeverity);
+  // Good news would look like a verdict on the failure that the user has caused.
+  const isBroken = actionsOf(store().world).some(({ kind }) => kind === 'node-failure' || kind === 'stop');
+  const [first] = [...mistakes, ...jobs].filter(({ tone }) => !isBroken || tone !== 'ok').sort(bySeverity);
   return (
     (run ?? first) && (
       <div className={`own-yaml__link tone--${first?.tone}`}>
