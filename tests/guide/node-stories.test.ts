@@ -66,7 +66,7 @@ test("a StatefulSet's pod waits until the node is confirmed off, and its disk th
     main: `Remove the taint from ${node}`,
     text: expect.stringContaining('no pods until'),
   });
-  expect((await follow(20)).headline).toBe(`${node} could get pods again.`);
+  expect((await follow(20)).headline).toBe(`${node} was back in service.`);
   expect(await kubectl(`describe node ${node}`)).toMatch(/Taints: +<none>/);
 });
 
@@ -159,6 +159,26 @@ test.each([
   expect((await (await open([web, tier])).lose('db')).text).toMatch(sentence);
 });
 
+test('a database without a volume loses its data even if its node returns before the eviction', async () => {
+  const containers = [{ name: 'db', image: 'postgres:17', env: [{ name: 'POSTGRES_PASSWORD', value: 'x' }] }];
+  const { fault, after, nodeOf } = await open([{ name: 'db', spec: { containers } }], {}, 0);
+  await fault('power-off', nodeOf('db'));
+  await after(90);
+  await fault('power-on', nodeOf('db'));
+  expect((await after(90)).text).toMatch(/^`db-\w+` started without the old data/);
+});
+
+test('the return of the control plane has no result until kube-proxy finds CoreDNS again', async () => {
+  const { fault, after } = await open([web, { name: 'api' }]);
+  await fault('power-off', 'control-plane');
+  await after(60);
+  await fault('power-on', 'control-plane');
+  expect(await after(35)).toMatchObject({ headline: "kube-proxy still has CoreDNS's old addresses.", users: 'down' });
+  const { headline, steps, users } = await after(60);
+  expect([steps.at(-1), users]).toEqual(['kube-proxy updates its routing rules', 'served']);
+  expect(headline).toMatch(/working again after (5\d seconds|1 minute)/);
+});
+
 test('nothing replaces a pod without a controller, until it gets a Deployment', async () => {
   const { lose, follow } = await open([{ name: 'web', kind: 'Pod' }]);
   const { steps, main } = await lose('web');
@@ -171,6 +191,9 @@ test('nodes that are dragged away in turn have one list, and a later one names t
   await fault('power-off', 'node-1');
   await after(20);
   await fault('power-off', 'node-2');
+  const half = await after(38);
+  expect(half.headline).toBe("Kubernetes hasn't noticed every lost node yet.");
+  expect(half.text).not.toContain('leader');
   const both = await after(EVICTED_S);
   expect(both).toMatchObject({
     cause: 'You powered off node-1 and node-2',

@@ -95,7 +95,7 @@ test("Show me opens a step with the answer beside it, and without the step's own
   await offersFirst(await search(app, 'what happens if the master dies'), /^Do my apps survive.*Show me/);
   await app.user.keyboard('{Enter}');
   const figure = await region('Figure');
-  expect(figure).toHaveTextContent(/no request has failed.*Do my apps survive.*Running pods keep serving/);
+  expect(figure).toHaveTextContent(/no request has failed.*Do my apps survive.*Pods keep running/);
   expect(figure).not.toHaveTextContent('Which component could still repair');
 
   await press('Ask another question');

@@ -108,6 +108,7 @@ export type WaitKind =
   | 'stop'
   | 'confirm'
   | 'endpoints'
+  | 'rules'
   | 'balancer'
   | 'budget'
   | 'collect'

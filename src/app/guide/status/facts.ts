@@ -50,7 +50,7 @@ export interface StatusFacts {
   readonly twins?: ReadonlySet<string>;
   readonly nowUs: number;
   readonly isPast?: boolean;
-  /** The keys of the Services that lost their last Ready pod with a node whose pods aren't evicted yet. */
+  /** The keys of the Services that lost their last Ready pod with a node whose pods aren't replaced yet. */
   readonly emptiedServices?: readonly string[];
   readonly exploring?: boolean;
   readonly pods: { readonly ready: number; readonly total: number };
@@ -198,6 +198,8 @@ function newsOf(
   const deletedUs = parseTime(deletionTimestamp) - deletionGracePeriodSeconds * SECOND_US;
   if (mark.method === 'tainteviction.evicted' && deletionTimestamp && deletedUs < mark.atUs - 2_000_000)
     return undefined;
+  const isLost = ({ lost = [] }: ActionRecord): boolean => lost.some(({ key }) => key === mark.about);
+  if (mark.method === 'tainteviction.evicted' && actions.some(isLost)) return undefined;
   return actions.some((action) => isStepOf(action, mark)) ? undefined : mark;
 }
 
@@ -235,7 +237,7 @@ function stallsOf({ world, topology }: Store, actions: readonly ActionRecord[]):
 
 const emptiedServicesOf = ({ world }: Store, actions: readonly ActionRecord[]): string[] =>
   actions
-    .flatMap(({ wait, steps }) => (wait?.kind === 'evict' ? steps : []))
+    .flatMap(({ kind, wait, steps }) => (wait?.kind === 'evict' || (wait && kind === 'node-failure') ? steps : []))
     .flatMap(({ kind, related }) => (kind === 'unlisted' ? related : []))
     .filter(
       (key) => world.object(key) && world.filter.shows(key) && !endpointsOf(world, key).some(({ ready }) => ready),

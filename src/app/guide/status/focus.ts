@@ -19,6 +19,7 @@ export interface Picked {
 }
 
 const SAME_GESTURE_US = 2_000_000;
+const STARTING_US = 60_000_000;
 
 export const isAboutLoad = (action?: ActionRecord): boolean => /^(load|autoscale)$/.test(action?.kind ?? '');
 const isAboutNode = ({ kind }: ActionRecord): boolean => /^(node-failure|node-repair|add-node)$/.test(kind);
@@ -95,6 +96,14 @@ function isTold(problem: KnownProblem, action: ActionRecord | undefined, facts: 
   const isOfNodes =
     problem.isNodeFailure || (problem.cause === 'powerOff' && losses.some(({ wait }) => wait?.obstacle));
   const isAftermath = isOfNodes || AFTERMATH.test(problem.cause);
+  // A replacement fails its first probes while it starts.
+  const isStarting = (one: ActionRecord): boolean =>
+    one.wait?.kind === 'ready' && facts.nowUs < (stepOf(one, 'started')?.untilUs ?? 0) + STARTING_US;
+  if (
+    isOneOf(problem.cause, 'readiness', 'notReady') &&
+    losses.some((one) => isStarting(one) && concerns(problem, one))
+  )
+    return true;
   if (!outage && isAftermath && losses.some((one) => affects(one, problem))) return true;
   if (problem.cause === 'dnsDown' && action?.wait && (action.kind === 'start' || lostDns(facts))) return true;
   if (!problem.isNodeFailure) return problem.isOutage;

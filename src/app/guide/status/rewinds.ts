@@ -62,7 +62,8 @@ export function rewindsOf(situation: Situation): Partial<Record<'retry' | 'pull'
   const failed = failedIn(action, facts) ?? 0;
   const atUs = attempt?.atUs ?? firstFailureUs(action.atUs, facts.actions);
   // The challenge is to lose one node, which can't be compared with the loss of a zone.
-  const first = !attempt && failed > 0 && action.count === 1 && lostRunOf(store(), action, failed);
+  const isOfZone = action.count > 1 && stepOf(action, 'fault')!.untilUs === action.atUs;
+  const first = !attempt && failed > 0 && !isOfZone && lostRunOf(store(), action, failed);
   return {
     retry: first && rewind(situation, action, t('ending.retry'), { goal: 'zero', atUs, failed, first }),
     pull: stoppable().length > 0 && rewind(situation, action, t('ending.pull'), { goal: 'pull', atUs }),

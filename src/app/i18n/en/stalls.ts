@@ -66,11 +66,11 @@ export const stalls = {
     text: "The taint lets it remove the node's pods and take their disks without the kubelet.",
   },
   card: 'Waits for {{pods}} to stop',
-  still: '**Still stuck:** {{title}}',
+  still: '**Still stuck:** {{title}} {{text}}',
   stillLost: '**Still missing:** no controller replaced {{pods}}.',
   unowned: '**No controller** replaces {{pods}}',
   guessed:
-    "Real users might get errors now. Simulated ones don't, until you confirm the guessed call to {{name}} in the App view.",
+    "Real users might get errors now. Simulated ones don't, until you confirm and apply the guessed call to {{name}} in the App view.",
   addNode: 'Add a node in {{zone}}',
   command: '**{{label}}** runs this command:',
   confirm: 'Confirm that {{node}} is off',

@@ -229,6 +229,7 @@ export const steps = {
       title: "The Service's endpoints aren't updated yet.",
       step: '**EndpointSlice controller** will update the Service',
     },
+    rules: { title: "kube-proxy still has CoreDNS's old addresses.", step: '**kube-proxy** will reconnect' },
     balancer: {
       title: 'The Service has no external address yet.',
       step: '**Cloud controller manager** will get a load balancer',
@@ -246,7 +247,11 @@ export const steps = {
       title_many: '{{name}} are shutting down.',
       step: '**{{name}}** will power off',
     },
-    notice: { title: "Kubernetes hasn't noticed yet.", step: '**Node controller** will mark it NotReady' },
+    notice: {
+      title: "Kubernetes hasn't noticed yet.",
+      title_partly: "Kubernetes hasn't noticed every lost node yet.",
+      step: '**Node controller** will mark it NotReady',
+    },
     evict: {
       title: "{{name}} is NotReady, but its pods aren't replaced yet.",
       title_many: "{{name}} are NotReady, but their pods aren't replaced yet.",
@@ -309,6 +314,7 @@ export const steps = {
     refusing: "A PodDisruptionBudget doesn't allow the eviction now, so kubectl keeps asking.",
     misrouted_one: 'Until then, the Service keeps sending users to the dead pod.',
     misrouted_other: 'Until then, requests keep going to the dead pods.',
+    reconnecting: 'It retries the API server with a delay after an outage. Name lookups fail until it gets through.',
     stopping: 'The kubelet terminates its pods before the power goes off.',
     grace:
       'A missed heartbeat could be a network glitch, so it waits {{grace}} from the last one, sent before the failure.',

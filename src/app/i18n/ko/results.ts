@@ -85,7 +85,7 @@ export const results: Translation<typeof english> = {
   unreplaced_other: '{{name}}의 {{pods}}은(는) 대체되지 않았습니다.',
   bare: '{{pods}}을(를) 관리하는 컨트롤러가 없습니다. 파드가 자동으로 대체되게 하려면 디플로이먼트로 만드세요.',
   gaveUp: '사라진 파드도 `backoffLimit`에 포함되므로 잡 {{pods}}이(가) 실패했습니다.',
-  emptied: '이전 데이터가 퍼시스턴트 디스크에 없었기 때문에 {{pods}}은(는) 데이터 없이 시작했습니다.',
+  emptied: '{{pods}}은(는) 퍼시스턴트 볼륨이 없어 이전 데이터 없이 시작했습니다.',
   keptData: '{{pods}}은(는) 이전 파드의 디스크와 데이터를 그대로 받았습니다.',
   rerun: '잡의 새 파드 {{pods}}은(는) 작업을 처음부터 다시 시작했습니다.',
   daemon: '데몬셋의 파드는 노드마다 하나씩이므로 {{pods}}은(는) 대체되지 않았습니다.',

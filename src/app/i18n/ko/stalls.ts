@@ -65,11 +65,11 @@ export const stalls: Translation<typeof english> = {
     text: '이 테인트가 있으면 kubelet 없이도 노드의 파드를 제거하고 디스크를 분리할 수 있습니다.',
   },
   card: '{{pods}}의 종료 대기',
-  still: '**남은 문제:** {{title}}',
+  still: '**남은 문제:** {{title}} {{text}}',
   stillLost: '**남은 문제:** {{pods}}을(를) 대체할 컨트롤러가 없었습니다.',
   unowned: '{{pods}}을(를) 대체할 **컨트롤러 없음**',
   guessed:
-    '실제 사용자라면 오류를 볼 수 있습니다. 시뮬레이션에도 반영하려면 앱 뷰에서 {{name}}에 대한 추측 호출을 확정하세요.',
+    '실제 사용자라면 오류를 볼 수 있습니다. 시뮬레이션에도 반영하려면 앱 뷰에서 {{name}}(으)로 가는 추정한 호출을 확정하고 적용하세요.',
   addNode: '{{zone}}에 노드 추가',
   command: '**{{label}}** 버튼은 다음 명령을 실행합니다.',
   confirm: '{{node}}이(가) 꺼졌다고 확인',

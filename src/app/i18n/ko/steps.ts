@@ -213,6 +213,7 @@ export const steps: Translation<typeof english> = {
       title: '서비스에는 아직 반영되지 않았습니다.',
       step: '**엔드포인트슬라이스 컨트롤러**가 서비스 갱신 예정',
     },
+    rules: { title: 'kube-proxy에 아직 CoreDNS의 이전 주소가 남아 있습니다.', step: '**kube-proxy**가 다시 연결 예정' },
     balancer: {
       title: '서비스에 아직 외부 주소가 없습니다.',
       step: '**클라우드 컨트롤러 매니저**가 로드 밸런서 생성 예정',
@@ -232,6 +233,7 @@ export const steps: Translation<typeof english> = {
     },
     notice: {
       title: '쿠버네티스는 아직 알아차리지 못했습니다.',
+      title_partly: '쿠버네티스가 아직 알아차리지 못한 노드가 있습니다.',
       step: '**노드 컨트롤러**가 NotReady로 표시 예정',
     },
     evict: {
@@ -291,6 +293,7 @@ export const steps: Translation<typeof english> = {
     evictAt: '**테인트 축출 컨트롤러**가 {{pods}} 축출 예정',
     refusing: 'PodDisruptionBudget이 지금은 축출을 허용하지 않아 kubectl이 계속 요청합니다.',
     misrouted_other: '그때까지 서비스는 죽은 파드로 사용자 요청을 계속 보냅니다.',
+    reconnecting: '장애 뒤에는 간격을 두고 API 서버에 다시 연결합니다. 연결될 때까지 이름 조회가 실패합니다.',
     stopping: '전원이 꺼지기 전에 kubelet이 파드를 종료합니다.',
     grace: '일시적인 네트워크 문제일 수도 있으므로, 장애 전에 받은 마지막 하트비트부터 {{grace}} 동안 기다립니다.',
     countsAgain: '컨트롤러 매니저의 리더가 바뀌어 처음부터 다시 기다립니다.',

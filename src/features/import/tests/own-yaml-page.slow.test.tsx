@@ -398,5 +398,5 @@ test("a StatefulSet's pod that was evicted from a failed node stays in the verdi
     target: store().world.object('pods/default/web-0')!.object.spec.nodeName,
   });
   await app.advanceTo((await app.state()).nowMs + 420_000);
-  expect(await leadsWith("wasn't replaced")).toHaveTextContent('Pods that are Ready: 0 of 1.');
+  expect(await leadsWith("can't be replaced yet")).toHaveTextContent('Pods that are Ready: 0 of 1.');
 });

@@ -1,6 +1,6 @@
 // Chooses the one thing that the guide offers next: the first that is possible now and that this visitor hasn't done.
 import { livePresetIds, livePresets, type ActionRecord } from '../../../../protocol/index.ts';
-import { hasPower, isCordoned } from '../../../../read-cluster/nodes.ts';
+import { hasPower, isCordoned, isOutOfService } from '../../../../read-cluster/nodes.ts';
 import { isReady, isTerminating } from '../../../../read-cluster/objects.ts';
 import { controllerOf } from '../../../../read-cluster/owners.ts';
 import { nodeNameOf } from '../../../../read-cluster/pods.ts';
@@ -39,7 +39,8 @@ export function regainNode(language: Language): Omit<MenuAction, 'id'> | undefin
   const t = translate('next', language);
   const { world } = store();
   const nodes = world.machinesByRole.keys('worker').filter((node) => world.object(`nodes/${node}`));
-  const off = nodes.find((node) => !world.get('machines', node)!.powered);
+  const dead = nodes.filter((node) => !world.get('machines', node)!.powered);
+  const off = dead.find((node) => !isOutOfService(world.object(`nodes/${node}`))) ?? dead[0];
   if (off)
     return {
       label: translate('status', language)('powerOn', { node: off }),

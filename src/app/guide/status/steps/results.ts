@@ -100,6 +100,7 @@ function failureSentences(telling: Telling, attempt: StatusFacts['retry']): Sent
     attempt?.failed !== undefined && counted && t(attempt.first ? 'lastTime' : 'toBeat', { count: attempt.failed }),
     !isShared &&
       !attempt &&
+      !fates.some(Boolean) &&
       lastFailedUs < result.atUs - EARLY_US &&
       t('early', { time: timeInWords(lastFailedUs - atUs, voice) }),
     // Lost data matters more than the time, unless that is the headline.

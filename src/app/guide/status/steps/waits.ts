@@ -71,20 +71,26 @@ export const usersSentence = ({ users, failMost }: StatusFacts, language: Langua
     ? ''
     : translate('status', language)(`users.${users === 'failing' && failMost ? 'failing_most' : users}`);
 
-function explanationOf(action: ActionRecord, wait: ActionWait, facts: StatusFacts, voice: Voice): string {
-  const duration = (us: number): string => formatDuration(us, voice.language);
+/** A Service without a pod matters more than how the users are doing, who may not need it. */
+function trafficSentence(facts: StatusFacts, voice: Voice): string {
   const emptied = voice.hidesNames ? undefined : facts.emptiedServices?.[0];
-  const traffic = emptied
+  return emptied
     ? say(voice, 'wait.emptied', { service: emptied.split('/').at(-1) })
     : usersSentence(facts, voice.language);
+}
+
+function explanationOf(action: ActionRecord, wait: ActionWait, facts: StatusFacts, voice: Voice): string {
+  const duration = (us: number): string => formatDuration(us, voice.language);
+  const traffic = trafficSentence(facts, voice);
   const restarted = action.params['isTimerRestarted'] === true && say(voice, 'wait.timerRestarted');
   if (wait.kind === 'shutdown') return say(voice, 'wait.stopping');
+  if (wait.kind === 'rules') return say(voice, 'wait.reconnecting');
   if (wait.kind === 'budget') return say(voice, 'wait.refusing');
   if (action.kind !== 'node-failure' || wait.kind === 'requests') return (wait.kind === 'evict' && restarted) || '';
   if (wait.kind === 'evict') {
     const seconds = stepOf(action, 'tainted')?.params['seconds'];
     const time = seconds === undefined ? {} : { time: duration(Number(seconds) * SECOND_US), context: 'time' };
-    const isUrgent = emptied !== undefined || /^(failing|down)$/.test(facts.users);
+    const isUrgent = !!facts.emptiedServices?.[0] || /^(failing|down)$/.test(facts.users);
     const next = isUrgent ? traffic : !restarted && say(voice, 'wait.taint');
     return compact(say(voice, 'wait.toleration', time), next, restarted).join(' ');
   }
@@ -94,7 +100,7 @@ function explanationOf(action: ActionRecord, wait: ActionWait, facts: StatusFact
   const count = own.reduce((sum, { deadEndpoints }) => sum + deadEndpoints, 0);
   return compact(
     say(voice, 'wait.grace', { grace: duration(notice.graceUs) }),
-    notice.dueUs > action.atUs + notice.graceUs + 500_000 && say(voice, 'wait.countsAgain'),
+    notice.dueUs > stepOf(action, 'fault')!.untilUs + notice.graceUs + 500_000 && say(voice, 'wait.countsAgain'),
     /^(failing|down)$/.test(facts.users) && (count > 0 ? say(voice, 'wait.misrouted', { count }) : traffic),
   ).join(' ');
 }
@@ -126,7 +132,7 @@ export function waitWords(action: ActionRecord, facts: StatusFacts, voice: Voice
   }
   const isQuick = !wait || QUICK.test(wait.kind) || (wait.kind === 'requests' && kind !== 'node-failure');
   const lost = kind === 'node-failure' && isQuick && (stepOf(action, 'evicted') ?? stepOf(action, 'stopped'));
-  if (lost) return { title: replacingTitle(action, lost.count, voice), text: usersSentence(facts, voice.language) };
+  if (lost) return { title: replacingTitle(action, lost.count, voice), text: trafficSentence(facts, voice) };
   // A rollout goes through its waits again for each pod.
   const hasLasted =
     (!kind.startsWith('roll') || wait?.kind === 'requests') &&
@@ -136,7 +142,8 @@ export function waitWords(action: ActionRecord, facts: StatusFacts, voice: Voice
     return { title: sayOf(action, voice, `progress.${kind.startsWith('roll') ? 'rollout' : kind}`, values) };
   }
   const [values, text] = [valuesOf(action, wait, voice), explanationOf(action, wait, facts, voice)];
-  const context = wait.kind === 'evict' && kind !== 'node-failure' ? 'tainted' : undefined;
+  const isPartly = wait.kind === 'notice' && stepOf(action, 'not-ready');
+  const context = wait.kind === 'evict' && kind !== 'node-failure' ? 'tainted' : isPartly && 'partly';
   const worded = { ...values, ...(context && { context }) };
   if (wait.kind === 'measure' && (kind !== 'load' || stepOf(action, 'queued')))
     return { title: say(voice, 'wait.calming') };

@@ -81,6 +81,8 @@ export class Action {
   readonly unlisted = new Set<string>();
   /** The pods that kubectl has asked to evict, each with the time of its last attempt. */
   readonly evictions = new Map<string, number>();
+  /** The kube-proxies that have yet to learn the new addresses of its restarted pods. */
+  readonly staleProxies = new Set<Actor>();
   readonly services = new Set<string>();
   /** The names of the nodes on which it explains what happens. */
   readonly nodes = new Set<string>();

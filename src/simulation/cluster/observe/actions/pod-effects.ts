@@ -73,6 +73,11 @@ function onProgress(ledger: Ledger, { key, object, before, actor, span }: Commit
     ledger.credit(followers, { ...effect, actor, object: key, span });
   const node: string | undefined = object!.spec.nodeName;
   if (node && !before!.spec.nodeName) credit({ kind: 'scheduled', related: `nodes/${node}` });
+  // After the control plane's reboot, CoreDNS has new addresses, and each kube-proxy reconnects with a back-off.
+  const isMoved = object!.status?.podIP && object!.status.podIP !== before!.status?.podIP;
+  if (isMoved && followers[0]!.kind === 'start' && ledger.objects.slicesByPod.get(key).size > 0)
+    for (const proxy of ledger.cluster.assembly.actors.values())
+      if (proxy.component === 'kube-proxy') followers[0]!.staleProxies.add(proxy);
   const trouble = troubleOf(object!);
   if (trouble && trouble !== troubleOf(before!)) credit({ kind: 'stuck', params: { verb: trouble } });
   const sinceUs = followers[0]!.newPods.get(key)!;

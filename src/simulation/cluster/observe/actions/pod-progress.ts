@@ -1,6 +1,7 @@
 // What an action's pods and Services wait for.
 import type { ActionWait, ActionObstacle } from '../../../../protocol/index.ts';
 import type { Action } from './action.ts';
+import { isUp } from './components.ts';
 import type { Ledger } from './ledger.ts';
 import { conditionOf, containersOf, isOutOfService, isTrue, ownerOf } from './objects.ts';
 import { isReadySince, troubleOf } from './pod-effects.ts';
@@ -12,6 +13,8 @@ const STAGES = ['schedule', 'attach', 'start', 'ready'] as const;
 const EVICTION_RETRY_US = 6_000_000;
 /** An eviction that takes longer than this was refused. */
 const ANSWER_US = 500_000;
+/** A watch backs off for at most 30 seconds, plus as much jitter. Source: client-go's reflector. */
+const RECONNECT_US = 65_000_000;
 
 type Stage = readonly [(typeof STAGES)[number], ActionObstacle | undefined];
 
@@ -93,6 +96,8 @@ function serviceWait(ledger: Ledger, action: Action): ActionWait | undefined {
     key.startsWith('pods/') ? objects.servicesOf(objects.get(key)!).length > 0 : objects.get(key) !== undefined;
   const unlisted = [...action.unlisted].filter(isAwaited);
   if (unlisted.length > 0) return waitFor('endpoints', unlisted, components.obstacleOf('kube-controller-manager'));
+  const stale = [...action.staleProxies].filter((proxy) => isUp(proxy) && !components.isSilent(proxy.machine.name));
+  if (stale.length > 0 && nowUs < action.lastUs + RECONNECT_US) return waitFor('rules', [], components.apiObstacle);
   if (nowUs < action.rulesDueUs) action.holdUntilUs = Math.max(action.holdUntilUs, nowUs + 1);
   const hasNoAddress = (key: string): boolean =>
     objects.get(key)?.spec.type === 'LoadBalancer' && !objects.get(key)!.status?.loadBalancer?.ingress?.length;

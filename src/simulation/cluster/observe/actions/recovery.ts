@@ -46,15 +46,16 @@ export function takeOverStuck(ledger: Ledger, action: Action, nodes: readonly st
   }
 }
 
-function fateOfNew({ objects }: Ledger, key: string): Fate | false {
+/** `isSame` says that the pod stayed, and only its containers were started again. */
+function fateOfNew({ objects }: Ledger, key: string, isSame: boolean): Fate | false {
   const pod = objects.get(key)!;
   const { volumes = [], containers } = pod.spec as { volumes?: readonly Volume[]; containers: readonly Container[] };
-  if (ownerOf(pod)?.startsWith('jobs/')) return 'rerun';
+  const isDatabase = containers.some(({ image = '' }) => DATABASE.test(image));
+  const isOnNode = volumes.some((one) => one.emptyDir ?? one.hostPath);
+  if (ownerOf(pod)?.startsWith('jobs/')) return !isSame && 'rerun';
   if (!isTrue(pod, 'Ready')) return false;
-  if (volumes.some((one) => one.persistentVolumeClaim)) return 'kept';
-  const hadData =
-    volumes.some((one) => one.emptyDir ?? one.hostPath) || containers.some(({ image = '' }) => DATABASE.test(image));
-  return hadData && 'emptied';
+  if (volumes.some((one) => one.persistentVolumeClaim)) return !isSame && 'kept';
+  return (isSame ? isDatabase && !isOnNode : isDatabase || isOnNode) && 'emptied';
 }
 
 /** What there is to know about the pods of the action's nodes, and about their replacements. */
@@ -67,7 +68,9 @@ export function fatesOf(ledger: Ledger, action: Action): ActionResult['fates'] {
     ...[...action.workloads].map(
       (key) => [key.startsWith('jobs/') && hasFailed(objects.get(key)) && 'gaveUp', key] as const,
     ),
-    ...[...action.newPods].map(([key, restartedUs]) => [restartedUs === 0 && fateOfNew(ledger, key), key] as const),
+    ...[...action.newPods].map(
+      ([key, restartedUs]) => [restartedUs !== 1 && fateOfNew(ledger, key, restartedUs > 1), key] as const,
+    ),
     ...staying.map((key) => [objects.workloadOf(key)?.startsWith('daemonsets/') === true && 'daemon', key] as const),
   ];
   const fates: Partial<Record<Fate, string>> = {};

@@ -77,7 +77,9 @@ export function onService(ledger: Ledger, { key, object, before, actor, span }: 
 export function onRulesSynced(ledger: Ledger, { actor, about, id, atUs }: MarkSpan): void {
   const isRestarted = ({ kind, processes }: Action): boolean =>
     kind === 'start' && [...processes].some((process) => process.id === actor);
-  for (const action of ledger.open((one) => atUs <= one.rulesDueUs || isRestarted(one))) {
+  const proxy = ledger.cluster.assembly.actors.get(actor)!;
+  const isDue = (one: Action): boolean => one.staleProxies.delete(proxy) || atUs <= one.rulesDueUs || isRestarted(one);
+  for (const action of ledger.open(isDue)) {
     ledger.credit([action], { kind: 'rules', actor, object: about, span: id });
     action.rulesDueUs = Math.min(action.rulesDueUs, atUs + SPREAD_US);
   }
