@@ -1,4 +1,4 @@
-// Chooses what is below the sentences: the steps, or one notice or offer in their place.
+// Chooses what is below the sentences: the steps, one notice or offer, or both.
 import { translate } from '../../i18n/index.ts';
 import { contributions } from '../../feature-api/index.ts';
 import { isTerminalBusy, store } from '../../state/index.ts';
@@ -60,7 +60,8 @@ function evidenceOf(situation: Situation): Block[] {
 
 /** Says why users are answered although a lost pod makes a call fail. The diagnosis says that of its own problems. */
 function guessNoteOf({ topic, action, facts, language }: Situation): Block[] {
-  if (topic !== 'action' || !action?.subjects[0]?.startsWith('nodes/') || facts.users !== 'served') return [];
+  const isOfNode = topic === 'action' && action?.subjects[0]?.startsWith('nodes/');
+  if (!isOfNode || facts.users !== 'served' || facts.hidesNames) return [];
   const calls = workloadCalls(store().world, facts.nowUs);
   const call = calls.find((one) => isFailingCall(one) && isOnlyGuessedAt(store().world, calls, one.from));
   return call ? [{ kind: 'note', text: translate('stalls', language)('guessed', { name: nameIn(call.from) }) }] : [];

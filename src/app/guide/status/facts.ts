@@ -1,7 +1,6 @@
 import type { ImageProblem } from '../../../diagnosis/signs/images.ts';
 import { givenBefore, isWorker, livePresetOf, podCodes, shop } from '../../../protocol/index.ts';
 import type { ActionRecord, LivePresetId, MarkRecord, TallyRecord } from '../../../protocol/index.ts';
-import { parseTime, SECOND_US } from '../../../protocol/time.ts';
 import { hasPower } from '../../../read-cluster/nodes.ts';
 import { createdUs, isTerminating, splitObjectKey } from '../../../read-cluster/objects.ts';
 import { isActive, nodeNameOf } from '../../../read-cluster/pods.ts';
@@ -194,10 +193,6 @@ function newsOf(
   if (!mark || mark.atUs <= Math.max(stays ? 0 : nowUs - NEWS_US, actions.at(-1)?.atUs ?? 0)) return undefined;
   if (stays && mark.method === 'job.finished') return undefined;
   // The taint eviction controller also deletes a pod that is already Terminating, which changes nothing.
-  const { deletionTimestamp, deletionGracePeriodSeconds = 0 } = world.object(mark.about)?.object.metadata ?? {};
-  const deletedUs = parseTime(deletionTimestamp) - deletionGracePeriodSeconds * SECOND_US;
-  if (mark.method === 'tainteviction.evicted' && deletionTimestamp && deletedUs < mark.atUs - 2_000_000)
-    return undefined;
   const isLost = ({ lost = [] }: ActionRecord): boolean => lost.some(({ key }) => key === mark.about);
   if (mark.method === 'tainteviction.evicted' && actions.some(isLost)) return undefined;
   return actions.some((action) => isStepOf(action, mark)) ? undefined : mark;

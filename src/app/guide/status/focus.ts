@@ -81,30 +81,29 @@ export const orphanOf = ({ result, subjects }: ActionRecord, { orphans }: Status
   subjects[0]?.startsWith('nodes/') ? result?.unreplaced.find((key) => orphans?.includes(key)) : undefined;
 
 /** The earlier action whose loss outlasts the listed one. Without failing requests, only a change to a node is about it. */
-function culpritOf(action: ActionRecord | undefined, facts: StatusFacts, isFailing: boolean): ActionRecord | undefined {
+function culpritOf(action: ActionRecord | undefined, facts: StatusFacts, told: readonly KnownProblem[]) {
+  const isFailing = told.some((one) => one.failsRequests);
   if (!action?.result || orphanOf(action, facts) || !(isFailing || action.subjects[0]?.startsWith('nodes/')))
     return undefined;
   return facts.actions.findLast((one) => facts.stalls?.has(one.id) || (isFailing && orphanOf(one, facts)));
 }
 
+/** Whether a problem is only an effect of a loss that an action explains. */
+function isAftermath(problem: KnownProblem, loss: ActionRecord, { nowUs }: StatusFacts): boolean {
+  const [{ cause, isNodeFailure }, { wait }] = [problem, loss];
+  // A replacement fails its first probes while it starts.
+  const isStarting = wait?.kind === 'ready' && nowUs < (stepOf(loss, 'started')?.untilUs ?? 0) + STARTING_US;
+  if (isOneOf(cause, 'readiness', 'notReady')) return isStarting && concerns(problem, loss);
+  const isOfNodes = isNodeFailure || (cause === 'powerOff' && !!wait?.obstacle);
+  return (isOfNodes || AFTERMATH.test(cause)) && affects(loss, problem);
+}
+
 /** Whether the headline of an outage, or the steps of an action on a node, tell of a problem already. */
 function isTold(problem: KnownProblem, action: ActionRecord | undefined, facts: StatusFacts) {
   const { outage, actions } = facts;
-  const losses = actions.filter(
-    (one) => orphanOf(one, facts) ?? ((one === action || !one.result) && explainsLoss(one, facts)),
-  );
-  const isOfNodes =
-    problem.isNodeFailure || (problem.cause === 'powerOff' && losses.some(({ wait }) => wait?.obstacle));
-  const isAftermath = isOfNodes || AFTERMATH.test(problem.cause);
-  // A replacement fails its first probes while it starts.
-  const isStarting = (one: ActionRecord): boolean =>
-    one.wait?.kind === 'ready' && facts.nowUs < (stepOf(one, 'started')?.untilUs ?? 0) + STARTING_US;
-  if (
-    isOneOf(problem.cause, 'readiness', 'notReady') &&
-    losses.some((one) => isStarting(one) && concerns(problem, one))
-  )
-    return true;
-  if (!outage && isAftermath && losses.some((one) => affects(one, problem))) return true;
+  const isLoss = (one: ActionRecord) =>
+    orphanOf(one, facts) ?? ((one === action || !one.result) && explainsLoss(one, facts));
+  if (!outage && actions.some((one) => isLoss(one) && isAftermath(problem, one, facts))) return true;
   if (problem.cause === 'dnsDown' && action?.wait && (action.kind === 'start' || lostDns(facts))) return true;
   if (!problem.isNodeFailure) return problem.isOutage;
   const isOwn = (one: ActionRecord): boolean => isAboutProcess(one) && one.subjects.includes(problem.keys[0]!);
@@ -185,10 +184,6 @@ export function focusOf(facts: StatusFacts, diagnosis: Diagnosis, picked: Picked
   const earlier = others.filter((one) => one.result && !isPassed(one, actions[actions.indexOf(one) + 1]));
   const isWithAction = (one: KnownProblem): boolean => others.some((other) => isObstacleOf(one, other));
   const listed = untold.filter((one) => !isRedundant(one, action, facts) && !isWithAction(one));
-  const culprit = culpritOf(
-    action,
-    facts,
-    told.some((one) => one.failsRequests),
-  );
+  const culprit = culpritOf(action, facts, told);
   return { action, culprit, open, earlier, load, problem, listed, told };
 }

@@ -11,7 +11,7 @@ import { Decision, type DecisionText } from './Decision.tsx';
 import { useNews } from './useActivity.ts';
 import { useAutoscaling } from './useAutoscaling.ts';
 import { useSending, withImage } from './useSending.ts';
-import { controllerIn, podsIn, say } from '../../kit/steps/names.ts';
+import { controllerIn, podsIn, say, type Voice } from '../../kit/steps/names.ts';
 import { controllerOf } from '../../../read-cluster/owners.ts';
 import { lazy } from '../../ui/lazy.tsx';
 import { isTaught, shownAction, useStageValue } from '../../kit/steps/useShownAction.ts';
@@ -40,7 +40,7 @@ function valuesOf({ about, params }: MarkRecord, set?: ObjectRecord): Record<str
 export function ControllerBody({ actor, role, width, height, isClosed }: BodyProps) {
   const { t } = useTexts('mechanism');
   const language = useLanguage();
-  const { world, largeCluster } = useAppStore();
+  const { world, largeCluster, isInClass } = useAppStore();
   const { mark, current } = useNews('controller', actor);
   const workloads = useWorkloads();
   const matches = workloads.length > 0 && workloads.every(({ changing }) => !changing);
@@ -62,7 +62,7 @@ export function ControllerBody({ actor, role, width, height, isClosed }: BodyPro
   if (autoscaling) return <AutoscalerDecision {...autoscaling} width={width} height={height} />;
   const text =
     sending ??
-    waitingText(stuck, world, language) ??
+    waitingText(stuck, world, { language, hidesNames: isInClass }) ??
     (mark && { ...controllerText(mark, world, language), id: mark.id });
   if (text) {
     // What the controller compared is out of date once everything matches. Only a lesson still shows it, as past.
@@ -94,11 +94,11 @@ export function ControllerBody({ actor, role, width, height, isClosed }: BodyPro
 }
 
 /** What a controller says while it waits for the end of a pod on a failed node. */
-function waitingText(wait: ActionWait | undefined, world: World, language: Language) {
+function waitingText(wait: ActionWait | undefined, world: World, voice: Voice) {
   const pod = wait?.obstacle === 'unconfirmed' && world.object(wait.objects[0]!);
   if (!pod) return undefined;
-  const [title, pods] = [controllerIn(controllerOf(pod)?.kind, { language }), podsIn(wait, { language })];
-  return { id: 0, title, finding: '', action: say({ language }, 'stalls:card', { pods }).replaceAll('`', '') };
+  const [title, pods] = [controllerIn(controllerOf(pod)?.kind, voice), podsIn(wait, voice)];
+  return { id: 0, title, finding: '', action: say(voice, 'stalls:card', { pods }).replaceAll('`', '') };
 }
 
 export function controllerText(mark: MarkRecord, world: World, language: Language): DecisionText {

@@ -74,7 +74,7 @@ function wholeZoneOf({ cluster: { assembly } }: Ledger, nodes: readonly string[]
   return isWhole && workers.length > nodes.length ? zone : undefined;
 }
 
-/** Nodes that lose power one after the other and before any eviction, are one action. */
+/** Nodes that lose power in turn, before any eviction, are one action. */
 function failureOf(ledger: Ledger, type: string, nodes: readonly string[], params: ActionParams): Action {
   const last = ledger.open(({ id, kind }) => id === ledger.lastId && kind === 'node-failure')[0];
   const isEarly = last?.params['fault'] === type && type === 'power-off' && !last.step('evicted');
