@@ -42,7 +42,17 @@ const EVIDENCE: readonly (readonly [RegExp, RegExp])[] = [
   [/no room/, /Pending/],
 ];
 
-const cases = (await fc.sample(scenario, { seed: 1, numRuns: CASES })).map((one, at) => [at, one] as const);
+/** Every node is lost, under a pod that nothing replaces. */
+const EXAMPLES = (['Pod', 'DaemonSet'] as const).map((kind) => ({
+  tiers: [{ kind }],
+  count: 2,
+  zones: ['zone-a'],
+  lost: [1, 2],
+  gapS: 30,
+}));
+const cases = [...EXAMPLES, ...(await fc.sample(scenario, { seed: 1, numRuns: CASES }))].map(
+  (one, at) => [at, one] as const,
+);
 
 test.each(cases)(
   'generated app %i: %j',

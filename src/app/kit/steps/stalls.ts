@@ -84,9 +84,10 @@ export function stallOf(world: World, action: ActionRecord): Stall | undefined {
   const { wait, kind } = action;
   const isOfNode = /^(node-failure|node-repair|remove-node)$/.test(kind) || isOfService(action);
   const isKnown = wait?.obstacle && wait.obstacle !== obstacleOf(wait);
-  const pod = (isKnown || (isOfNode && wait?.obstacle === 'unschedulable')) && world.object(wait!.objects[0]!);
+  const lacksNode = wait?.obstacle === 'unschedulable' && (isOfNode || world.poweredOff.count('') > 0);
+  const pod = (isKnown || lacksNode) && world.object(wait!.objects[0]!);
   const [cause, node = '', values] = (pod && findingOf(world, action, pod)) || [];
-  if (!pod || !cause) return undefined;
+  if (!pod || !cause || (cause === 'room' && !isOfNode)) return undefined;
   // The other pods may have other disks.
   const pods = /^(local|zone|disk)$/.test(cause) ? wait!.objects.slice(0, 1) : wait!.objects;
   const count = pods === wait!.objects ? wait!.count : 1;

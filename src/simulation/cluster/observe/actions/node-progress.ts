@@ -6,7 +6,7 @@ import { isElected, isUp, type Elected } from './components.ts';
 import type { Ledger } from './ledger.ts';
 import { isTainted } from './node-effects.ts';
 import { isActive, isOutOfService, isTrue, taintsOf } from './objects.ts';
-import { confirmWait } from './recovery.ts';
+import { confirmWait, daemonWait } from './recovery.ts';
 import { waitFor } from './waiting.ts';
 
 const ELECTED: readonly Elected[] = ['kube-controller-manager', 'kube-scheduler'];
@@ -161,7 +161,7 @@ export function nodeWaitBeforePods(ledger: Ledger, action: Action): ActionWait |
 export function nodeWaitAfterPods(ledger: Ledger, action: Action): ActionWait | undefined {
   const { kind } = action;
   if (kind === 'stop') return outageWait(ledger, action);
-  const unconfirmed = confirmWait(ledger, action.awaited);
-  if (kind !== 'node-failure' && kind !== 'change' && kind !== 'remove-node') return unconfirmed;
-  return collectionWait(ledger, action) ?? evictionWait(ledger, action, kind !== 'node-failure') ?? unconfirmed;
+  const stuck = confirmWait(ledger, action.awaited) ?? daemonWait(ledger, action);
+  if (kind !== 'node-failure' && kind !== 'change' && kind !== 'remove-node') return stuck;
+  return collectionWait(ledger, action) ?? evictionWait(ledger, action, kind !== 'node-failure') ?? stuck;
 }

@@ -46,6 +46,22 @@ export function takeOverStuck(ledger: Ledger, action: Action, nodes: readonly st
   }
 }
 
+/** The user's DaemonSet pods on the nodes of a failure. They stay there. */
+const daemonsOf = ({ objects }: Ledger, { kind, nodes }: Action): string[] =>
+  [...(kind === 'node-failure' ? nodes : [])]
+    .flatMap((node) => [...objects.byNode.get(node)])
+    .filter((key) => objects.workloadOf(key)?.startsWith('daemonsets/') && !key.includes('/kube-'));
+
+/** A DaemonSet that has lost all of its nodes can only wait for them. */
+export function daemonWait(ledger: Ledger, action: Action): ActionWait | undefined {
+  const { objects, components } = ledger;
+  const isDown = (pod: string): boolean =>
+    [...objects.byWorkload.get(objects.workloadOf(pod)!)].every((key) =>
+      components.isSilent(objects.get(key)!.spec.nodeName),
+    );
+  return daemonsOf(ledger, action).some(isDown) ? waitFor('repair', action.subjects) : undefined;
+}
+
 /** `isSame` says that the pod stayed, and only its containers were started again. */
 function fateOfNew({ objects }: Ledger, key: string, isSame: boolean): Fate | false {
   const pod = objects.get(key)!;
@@ -62,8 +78,6 @@ function fateOfNew({ objects }: Ledger, key: string, isSame: boolean): Fate | fa
 export function fatesOf(ledger: Ledger, action: Action): ActionResult['fates'] {
   const { objects } = ledger;
   if (!action.subjects[0]?.startsWith('nodes/') || action.kind === 'add-node') return {};
-  const staying =
-    action.kind === 'node-failure' ? [...action.nodes].flatMap((one) => [...objects.byNode.get(one)]) : [];
   const all: readonly (readonly [Fate | false, string])[] = [
     ...[...action.workloads].map(
       (key) => [key.startsWith('jobs/') && hasFailed(objects.get(key)) && 'gaveUp', key] as const,
@@ -71,7 +85,7 @@ export function fatesOf(ledger: Ledger, action: Action): ActionResult['fates'] {
     ...[...action.newPods].map(
       ([key, restartedUs]) => [restartedUs !== 1 && fateOfNew(ledger, key, restartedUs > 1), key] as const,
     ),
-    ...staying.map((key) => [objects.workloadOf(key)?.startsWith('daemonsets/') === true && 'daemon', key] as const),
+    ...daemonsOf(ledger, action).map((key) => ['daemon', key] as const),
   ];
   const fates: Partial<Record<Fate, string>> = {};
   for (const [fate, key] of all) if (fate && !key.includes('/kube-')) fates[fate] ??= key;
