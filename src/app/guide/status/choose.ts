@@ -115,8 +115,7 @@ const sayLoad: Say = (s) => ({ ...s.load!, ...(s.action && isLoadLeading(s) && {
 const sayProblem: Say = ({ problem, action, name, isPast, outage, language }) => {
   const isSince = problem!.failsRequests && action?.requests?.failed && !action.requests.isShared;
   const isOfOutage =
-    action?.params['fault'] &&
-    (!action.result ? outage || problem!.sinceUs >= action.atUs : problem!.cause === 'dnsDown');
+    action?.params['fault'] && (!action.result ? outage || problem!.cause === 'unknown' : problem!.cause === 'dnsDown');
   const isOwn = action && action.kind !== 'fault' && (concerns(problem!, action) || isSince || isOfOutage);
   return { ...problem!, eyebrow: isOwn ? name : translate('diagnosis', language)(isPast ? 'eyebrowPast' : 'eyebrow') };
 };
